@@ -71,6 +71,7 @@ def blocks(text):
     return _markdown().render(text).strip()
 
 
+@cache
 def _pieces(text):
     return _markdown().parseInline(text.strip())[0].children
 

@@ -8,11 +8,14 @@ from mdit_py_plugins.colon_fence import colon_fence_plugin
 from mdit_py_plugins.front_matter import front_matter_plugin
 from mdit_py_plugins.myst_blocks import myst_block_plugin
 
+HEADINGS = MarkdownIt("commonmark")
+
 
 @cache
 def _reader():
     """Return a reader of the blocks of MyST that can hold an anchor."""
-    reader = MarkdownIt("commonmark").enable("table")
+    # What stands within a block matters in headings alone.
+    reader = MarkdownIt("commonmark").enable("table").disable("inline")
     return (
         reader.use(front_matter_plugin).use(myst_block_plugin).use(colon_fence_plugin)
     )
@@ -37,7 +40,8 @@ def find_anchors(markdown):
 
 def _gather(markdown, anchors, heading):
     """Add the anchors of a text that stands below a heading; return the last one."""
-    tokens = _reader().parse(markdown)
+    definitions = {}  # of links, which a heading may use
+    tokens = _reader().parse(markdown, definitions)
     waiting = []  # targets that may stand over a heading
     for index, token in enumerate(tokens):
         if token.type == "myst_target":
@@ -47,7 +51,7 @@ def _gather(markdown, anchors, heading):
         if token.type == "heading_open":
             title = tokens[index + 1]
             heading = " ".join(title.content.split())
-            anchors.setdefault(make_id(_words(title)), heading)
+            anchors.setdefault(make_id(_words(title, definitions)), heading)
             anchors.update(dict.fromkeys(waiting, heading))
         elif token.type == "colon_fence":  # a directive, such as an admonition
             heading = _gather(token.content, anchors, heading)
@@ -55,8 +59,9 @@ def _gather(markdown, anchors, heading):
     return heading
 
 
-def _words(title):
+def _words(title, definitions):
+    (line,) = HEADINGS.parseInline(title.content, definitions)
     breaks = ("softbreak", "hardbreak")
     return "".join(
-        " " if piece.type in breaks else piece.content for piece in title.children
+        " " if piece.type in breaks else piece.content for piece in line.children
     )

@@ -56,6 +56,18 @@ def _children(value):
 
 
 def _text(text, in_blocks):
+    # Every notebook waits for this, with thousands of texts: a text is parsed for a
+    # formula or a picture only if it has the sign that begins one.
+    if "$" in text:
+        yield from _formulas(text)
+    if LINK.search(text):
+        yield "a link inside the text is not checked; use `section`"
+    if "![" in text and markup.has(text, "image"):
+        yield "a picture would be asked of another host; show it on the page itself"
+    yield from _blocks(text) if in_blocks else _line(text)
+
+
+def _formulas(text):
     try:
         markup.blocks(text)
     except ValueError as error:
@@ -66,11 +78,6 @@ def _text(text, in_blocks):
             f"`${formula}$` is set as one formula, with its words run together; "
             r"write \$ for a dollar, \text{...} for words"
         )
-    if LINK.search(text):
-        yield "a link inside the text is not checked; use `section`"
-    if markup.has(text, "image"):
-        yield "a picture would be asked of another host; show it on the page itself"
-    yield from _blocks(text) if in_blocks else _line(text)
 
 
 def _blocks(text):
