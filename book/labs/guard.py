@@ -31,8 +31,9 @@ def _seen_by(user, directory):
     if sys.platform == "darwin":  # not tested: no such machine here
         command = [_program("lsof"), "-a", "-d", "cwd", "-F", "pn"]
     else:
-        command = [_program("find"), "/proc", "-mindepth", "2", "-maxdepth", "2"]
-        command += ["-name", "cwd", "-printf", "p%h\\nn%l\\n"]
+        # By name: to list all that /proc has on each process takes much longer.
+        links = [f"/proc/{pid}/cwd" for pid in os.listdir("/proc") if pid.isdecimal()]
+        command = [_program("find"), *links, "-printf", "p%h\\nn%l\\n"]
     drop = {"user": user, "group": group_of(user), "extra_groups": []} if user else {}
     listing = subprocess.run(
         command,
@@ -48,7 +49,7 @@ def _seen_by(user, directory):
     for line in listing.splitlines():
         if line.startswith("p"):
             pid = line[1:].removeprefix("/proc/")
-        elif (line[1:] + "/").startswith(directory + "/") and pid.isdecimal():
+        elif (line[1:] + "/").startswith(directory + "/"):
             found.add(int(pid))
     return found
 
