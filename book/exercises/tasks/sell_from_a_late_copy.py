@@ -15,7 +15,9 @@ STOCKS = (5, 1, 1_000)  # what there is at first
 MOST_CHANGES = 3  # by Bob, who buys and brings back
 MOST_CALLS = 14  # after so many, a purchase has to end if nothing changes any more
 MOST_STATES = 40_000
-BUSY = 99  # purchases of others, one before each write of Ann's
+# Purchases of others, one before each write of Ann's. Many more would be too deep for
+# a right answer that calls itself.
+BUSY = 200
 
 
 class Asks(KeyboardInterrupt):
@@ -209,7 +211,8 @@ def judge_purchase(answer):
             True,
             f"All {visited:,} situations were tried that up to {MOST_CHANGES} changes "
             "by Bob can lead to, with a copy that is late or not: no sale is lost, and "
-            "whoever can have one gets it.",
+            f"whoever can have one gets it. So it is after {BUSY} refused writes in a "
+            "row; more were not tried.",
         )
     )
 
@@ -412,20 +415,20 @@ def buy(copy, leader):
         stock = leader.read()
     return 0
 """,
-        "a hundred tries, and a variable outside": """
-servers = []
+        "a variable outside": """
+server = None
 
 def buy(copy, leader):
-    global servers
-    servers = [copy] + 100 * [leader]
-    for server in servers:
+    global server
+    server = copy
+    while True:
         stock = server.read()
         if stock > 0:
             if leader.write_if(stock, stock - 1) is True:
                 return True
         elif server is leader:
-            break
-    return False
+            return False
+        server = leader
 """,
         "the copy as long as it has news": buying(
             "    seen = None\n"
@@ -544,6 +547,21 @@ def buy(copy, leader):
             "            break\n"
             "    return False"
         ),
+        "a hundred tries, and a variable outside": """
+servers = []
+
+def buy(copy, leader):
+    global servers
+    servers = [copy] + 100 * [leader]
+    for server in servers:
+        stock = server.read()
+        if stock > 0:
+            if leader.write_if(stock, stock - 1) is True:
+                return True
+        elif server is leader:
+            break
+    return False
+""",
         "by force after ten tries": buying(
             "    stock = copy.read()\n"
             "    for attempt in range(10):\n"
