@@ -4,6 +4,7 @@ import ast
 import builtins
 import traceback
 from contextlib import redirect_stdout
+from functools import lru_cache
 
 from .limits import Printed, Ticks, count_rounds
 
@@ -81,6 +82,7 @@ class Answer:
         return f"{told}: {text}" if text else f"{told}."
 
 
+@lru_cache(maxsize=1)  # a judge may begin the same answer anew thousands of times
 def _compiled(source):
     try:
         tree = count_rounds(ast.parse(MAGIC + source, FILE))
