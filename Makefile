@@ -16,10 +16,9 @@ JOBS ?= 2
 PAGE ?= book/when-is-it-a-race
 BIN := .venv/bin
 export PYTHONPATH := book:extensions
-# Each module is compiled once, and kept in .venv. Many containers tell Python to keep
-# nothing, and then hundreds of processes compile all that they import.
+# Each module is compiled once. Many containers tell Python to keep nothing, and then
+# hundreds of processes compile all that they import.
 export PYTHONDONTWRITEBYTECODE :=
-export PYTHONPYCACHEPREFIX := $(CURDIR)/.venv/bytecode
 
 .PHONY: serve build watch test browsers servers labs all_else refresh lint style lists benchmark lighthouse clean
 .DEFAULT_GOAL := serve
