@@ -8,6 +8,7 @@ from zipfile import ZipFile
 
 import pytest
 from building import NEEDS_RUNNER, ROOT
+from labs.waiting import wait_until
 from serving import serve
 
 from .accessibility import violations_in_both_modes
@@ -46,6 +47,7 @@ BYTES = """async () => {
   return bytes;
 }"""
 EMPTY = "async () => (await caches.keys()).length === 0"
+UNREGISTERED = "async () => !(await navigator.serviceWorker.getRegistrations()).length"
 RECORD = """(number) => {
   window.told = [];
   const cell = document.querySelectorAll("[data-run]")[number];
@@ -285,6 +287,19 @@ def says(cell, text):
     cell.locator(".run-status").filter(has_text=text).wait_for(timeout=60_000)
 
 
+def wait_for_promised(page, condition, deadline=30):
+    """Wait until an async function of the page gives something true; in seconds.
+
+    `wait_for_function` takes the promise for the answer, and so never waits.
+    """
+    wait_until(lambda: page.evaluate(condition), condition, deadline)
+
+
+def test_a_promise_of_something_false_is_waited_for_in_vain(page):
+    with pytest.raises(TimeoutError):
+        wait_for_promised(page, "async () => false", deadline=0.01)
+
+
 def first_run(page, address):
     """Open the page, run its count of schedules to the end; give the cell."""
     page.goto(f"{address}/{PAGE}")
@@ -319,7 +334,7 @@ def test_a_later_visit_starts_from_what_the_browser_has_kept(open_context, serve
         first_run(page, server)
         (snapshot,) = page.evaluate("started")
         assert (snapshot > 0) == is_later
-        page.wait_for_function(KEPT)
+        wait_for_promised(page, KEPT)
 
 
 def test_a_damaged_snapshot_costs_no_second_press(open_context, server):
@@ -358,16 +373,15 @@ def test_what_is_kept_can_be_removed(open_context, server):
     page = open_context().new_page()
     cell = first_run(page, server)
     page.wait_for_function(CONTROLLED)
-    page.wait_for_function(KEPT)
+    wait_for_promised(page, KEPT)
     kept = page.evaluate(BYTES) / 1e6
     size = f"({kept:.0f}|{kept - 0.1:.0f})"  # the runner leaves itself out
     cell.locator(".run-more summary").click()
     told = re.compile(rf"^Forget Python \({size} MB in this browser, ")
     cell.get_by_role("button", name=told).click()
 
-    page.wait_for_function(EMPTY)
-    count = "navigator.serviceWorker.getRegistrations().then((all) => all.length)"
-    assert page.evaluate(count) == 0
+    wait_for_promised(page, EMPTY)
+    wait_for_promised(page, UNREGISTERED)
 
 
 @pytest.mark.usefixtures("context")
@@ -531,6 +545,9 @@ def test_on_a_phone_code_keeps_its_lines_and_has_their_numbers(open_page, server
 
     assert len(set(heights)) == 1, "no line is broken"
     assert cell.locator(".cm-scroller").evaluate(wide) == [True, "auto"]
+    edges = "e => getComputedStyle(e).backgroundAttachment"
+    shadow = cell.locator(".cm-scroller").evaluate(edges)
+    assert shadow.startswith("local, scroll"), "a long line shows that it goes on"
     assert page.evaluate("document.scrollingElement.scrollWidth") == 360
     numbers = cell.locator(
         ".cm-lineNumbers .cm-gutterElement:visible"
