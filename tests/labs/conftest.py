@@ -5,10 +5,13 @@ import shutil
 import subprocess
 import sys
 import tempfile
+from functools import cache
 from pathlib import Path
 
 import pytest
 from labs.binaries import MissingServer
+from labs.processes import server_user
+from labs.sandbox import Sandbox
 
 BOOK = Path(__file__).parents[2] / "book"
 
@@ -40,6 +43,26 @@ def postgres_18():
     from labs.postgres_programs import programs
 
     return found(lambda: programs(oldest=18))
+
+
+@pytest.fixture(scope="module")
+def initdb_once():
+    """Let each new PostgreSQL begin with a copy of what one `initdb` has made.
+
+    PostgreSQL's own tests do the same. The labs' notebooks run it for every server.
+    """
+    from labs.postgres_programs import initdb
+
+    with Sandbox() as templates, pytest.MonkeyPatch.context() as patch:
+
+        @cache
+        def copy_of_template(programs):
+            name = f"template_{len(templates.processes)}"
+            templates.run(name, initdb(programs), user=server_user())
+            return ["cp", "-a", templates.directory / name / "data", "data"]
+
+        patch.setattr("labs.postgres.initdb", copy_of_template)
+        yield
 
 
 @pytest.fixture(scope="session")

@@ -45,7 +45,7 @@ REFUSED = [
 
 
 @pytest.fixture(scope="module")
-def lab(postgres_program):
+def lab(postgres_program, initdb_once):
     # The task begins servers of its own; what the lab does with others takes longer.
     runs = (
         "follower.apply_delay",

@@ -40,7 +40,7 @@ HALF_DONE = {
 
 
 @pytest.fixture(scope="module")
-def lab(postgres_program):
+def lab(postgres_program, initdb_once):
     with above_the_task(
         "lab-split-tables-and-transactions-in-doubt", "def end("
     ) as names:

@@ -34,7 +34,7 @@ def nobody(number, near):
 
 
 @pytest.fixture(scope="module")
-def lab(postgres_18):
+def lab(postgres_18, initdb_once):
     with above_the_task("lab-two-leaders", "def leader_for(") as names:
         yield names
 

@@ -14,7 +14,7 @@ from labs.process import ServerDied
 from labs.processes import free_ports, server_user
 from labs.waiting import wait_until
 
-pytestmark = pytest.mark.usefixtures("postgres_program")
+pytestmark = pytest.mark.usefixtures("postgres_program", "initdb_once")
 
 COUNT = "select count(*) from notes"
 INSERT = "insert into notes values ('waiting')"
