@@ -7,9 +7,8 @@ import sys
 from pathlib import Path
 
 import pytest
+from building import NODE, ROOT
 
-ROOT = Path(__file__).parents[2]
-NODE = [sys.executable, ROOT / "tools" / "node.py", "node"]
 PYODIDE = ROOT / "tools" / "runpage"
 SCRIPT = Path(__file__).with_name("models") / "in_every_python.py"
 BOOK = ROOT / "book"

@@ -13,7 +13,7 @@ from functools import cache
 from pathlib import Path
 
 import pytest
-from building import ROOT, pages_of_the_book
+from building import NODE, ROOT, pages_of_the_book
 from exercises import open_task
 from exercises.task import task_names
 from runpage import bundle
@@ -21,7 +21,6 @@ from runpage.runnable import quotes_a_lab, runnable
 
 SCRIPT = Path(__file__).with_name("models") / "run_threads.py"
 RUN = ROOT / "tools" / "runpage" / "run.mjs"
-NODE = [sys.executable, ROOT / "tools" / "node.py", "node"]
 
 
 @cache
