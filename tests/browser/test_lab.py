@@ -59,6 +59,13 @@ def lab(folder, tmp_path_factory):
     command = [sys.executable, "-m", "jupyterlab", "--no-browser", "--port=0"]
     command += ["--IdentityProvider.token=", "--ServerApp.password=", "--ip=127.0.0.1"]
     command += [f"--ServerApp.root_dir={folder}", "--allow-root"]
+    # It looks for no news, updates, extensions or language servers.
+    command += [
+        "--LabApp.news_url=None",
+        "--LabApp.check_for_updates_class=jupyterlab.NeverCheckForUpdate",
+        "--LabApp.extension_manager=readonly",
+        "--LanguageServerManager.autodetect=False",
+    ]
     server = subprocess.Popen(
         command, cwd=folder, env=os.environ | own, stderr=subprocess.PIPE, text=True
     )
