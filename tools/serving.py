@@ -43,6 +43,7 @@ class Pages(SimpleHTTPRequestHandler):
     """Answer one request; log nothing."""
 
     protocol_version = "HTTP/1.1"
+    disable_nagle_algorithm = True  # or a small file waits 40 ms behind its headers
     extensions_map = SimpleHTTPRequestHandler.extensions_map | {
         ".woff2": "font/woff2",
         ".js": "text/javascript",
