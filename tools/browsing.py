@@ -8,6 +8,7 @@ WINDOWLESS = "chromium-headless-shell"
 # Debian starts it by a script of the same name. Who stops the script leaves the browser
 # running, so the program itself comes first.
 PROGRAM = f"/usr/lib/chromium/{WINDOWLESS}"
+NOISY_FEATURES = "AutofillServerCommunication,OptimizationHints"
 QUIET = [
     "--no-sandbox",
     "--disable-gpu",
@@ -16,7 +17,7 @@ QUIET = [
     "--disable-background-networking",
     "--disable-component-update",
     "--disable-sync",
-    "--disable-features=AutofillServerCommunication,OptimizationHints",
+    f"--disable-features={NOISY_FEATURES}",
 ]
 
 

@@ -14,7 +14,7 @@ from contextlib import ExitStack, contextmanager
 from urllib.parse import urlsplit
 
 import pytest
-from browsing import find_windowless_browser
+from browsing import NOISY_FEATURES, find_windowless_browser
 from engine_programs import ENGINES
 from playwright.sync_api import Error, expect, sync_playwright
 from serving import serve
@@ -25,6 +25,9 @@ from .small_book import build_small_book
 
 DESKTOP = {"width": 1280, "height": 900}
 EMULATED = ("media", "color_scheme", "reduced_motion", "forced_colors", "contrast")
+# A tab keeps its frame from page to page, which saves a fifth of each visit. The tests
+# of the three engines have Chromium without this. Of two such flags the last one holds.
+KEEP_FRAMES = f"--disable-features={NOISY_FEATURES},RenderDocument"
 
 
 def pytest_configure(config):
@@ -126,7 +129,7 @@ def browser():
     with sync_playwright() as playwright:
         try:
             running = playwright.chromium.launch(
-                executable_path=executable, args=QUIET_AND_BRIEF
+                executable_path=executable, args=[*QUIET_AND_BRIEF, KEEP_FRAMES]
             )
         except Error as error:
             pytest.fail(f"{executable} does not start: {error}", pytrace=False)

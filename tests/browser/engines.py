@@ -24,8 +24,10 @@ from engine_programs import (
 from selenium import webdriver
 
 # In a test Python runs for a moment, and in the next one anew. To optimise its code
-# meanwhile, as for a reader who stays, takes longer than all the rest.
-QUIET_AND_BRIEF = [*QUIET, "--js-flags=--liftoff-only"]
+# meanwhile, as for a reader who stays, takes longer than all the rest. So it is with
+# the scripts of axe, which also make much garbage: they get room for it, in MB.
+BRIEF = "--liftoff-only --no-opt --min-semi-space-size=32 --initial-old-space-size=256"
+QUIET_AND_BRIEF = [*QUIET, f"--js-flags={BRIEF}"]
 SCREEN = "1400x1000x24"  # of WebKit: wider and higher than any window of a test
 # WebKit's small browser cannot be narrower than its buttons: none, and no room for any.
 NARROW = "* { padding: 0; margin: 0; border-width: 0; min-width: 0; min-height: 0 }"
@@ -44,7 +46,6 @@ def chromium(refuse_storage):
     options = webdriver.ChromeOptions()
     program = find_chromium() if refuse_storage else find_windowless_browser()
     options.binary_location = program
-    options.enable_bidi = True
     for argument in [*QUIET_AND_BRIEF, "--headless=new"]:
         options.add_argument(argument)
     if refuse_storage:

@@ -8,6 +8,7 @@ is waited for by name.
 from contextlib import contextmanager
 from functools import partial
 
+from selenium.webdriver import Chrome
 from selenium.webdriver.common.action_chains import ActionChains
 from selenium.webdriver.support.wait import WebDriverWait
 from serving import serve
@@ -59,6 +60,10 @@ class Reader:
             return
         if self.driver.capabilities["browserName"] == "MiniBrowser":
             self.driver.set_window_size(width, height)
+        elif isinstance(self.driver, Chrome):  # its BiDi would slow down every page
+            size = {"width": width, "height": height}
+            screen = size | {"deviceScaleFactor": 0, "mobile": False}
+            self.driver.execute_cdp_cmd("Emulation.setDeviceMetricsOverride", screen)
         else:
             self.driver.browsing_context.set_viewport(
                 self.driver.current_window_handle, {"width": width, "height": height}
