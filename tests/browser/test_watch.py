@@ -26,8 +26,10 @@ def watched(tmp_path_factory):
     """Watch a book of three of the pages; give its folder and its address."""
     tmp_path = tmp_path_factory.mktemp("watched")
     for name in ("book", "extensions", "tools"):
-        ignored = shutil.ignore_patterns("__pycache__")
+        ignored = shutil.ignore_patterns("__pycache__", "node_modules")
         shutil.copytree(ROOT / name, tmp_path / name, ignore=ignored)
+    packages = "tools/runpage/node_modules"
+    (tmp_path / packages).symlink_to(ROOT / packages)
     shutil.copy(ROOT / "_config.yml", tmp_path)
     (tmp_path / "_toc.yml").write_text(CONTENTS, "utf-8")
     process = subprocess.Popen(

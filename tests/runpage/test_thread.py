@@ -1,9 +1,19 @@
 """A thread of cells: what a cell gives depends on the cells above it alone."""
 
+import gc
+
 import pytest
 from runpage.in_page import Thread
 
 CELLS = ["x = []", "x.append(1)\nprint(x)", "x.append(2)\nlen(x)"]
+
+
+@pytest.fixture(scope="module", autouse=True)
+def as_in_a_new_python():
+    """A thread collects garbage: spare it all that other tests still hold."""
+    gc.freeze()
+    yield
+    gc.unfreeze()
 
 
 @pytest.fixture

@@ -15,7 +15,7 @@ def checkout(tmp_path_factory):
     """Make a checkout with an environment of its own, set up with no package."""
     folder = tmp_path_factory.mktemp("checkout") / "course"
     for name in ("tools", "extensions", "book/live"):
-        ignored = shutil.ignore_patterns("__pycache__")
+        ignored = shutil.ignore_patterns("__pycache__", "node_modules")
         shutil.copytree(ROOT / name, folder / name, ignore=ignored)
     subprocess.run([sys.executable, "-m", "venv", folder / ".venv"], check=True)
     (folder / "none.txt").write_text("# no package\n")

@@ -1,8 +1,10 @@
 """The picture of a run: every event told, true to time, the lost near their target."""
 
 import re
+from functools import cache
 
 import pytest
+import redlock
 from minicluster import Crash, Cut, Node, Pause, World, space_time
 from minicluster.drawing.letters import LINE
 from pictures import (
@@ -18,7 +20,9 @@ from pictures import (
     texts_of,
     words_of,
 )
-from redlock import paused_holder, paused_world, two_holders
+from redlock import paused_holder, paused_world
+
+two_holders = cache(redlock.two_holders)  # many tests look at the same drawing
 
 
 def test_the_space_time_diagram_tells_every_event():

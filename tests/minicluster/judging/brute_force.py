@@ -1,5 +1,7 @@
 """What linearizable means, written down as it is defined: every order is tried."""
 
+from itertools import combinations
+
 from minicluster import CasRegister, KeyValue, Operation
 
 
@@ -21,33 +23,39 @@ def brute_force(history, model, until=None):
     places = [place for place, o in enumerate(answered) if o is until]
     wanted = answered[: places[0] + 1] if places else answered
     wanted_places = {p for p, o in ordered if any(o is want for want in wanted)}
+    before = {
+        pair[0]: {
+            other[0] for other in ordered if other is not pair and precedes(other, pair)
+        }
+        for pair in ordered
+    }
     failed = set()
 
     def go(left, states):
-        if not any(place in wanted_places for place, _ in left):
+        if left.isdisjoint(wanted_places):
             return True
-        tried = tuple(p for p, _ in left), tuple(sorted(states.items(), key=repr))
+        tried = left, frozenset(states.items())
         if tried in failed:
             return False
-        for pair in left:
-            if any(precedes(other, pair) for other in left if other is not pair):
+        for place, operation in ordered:
+            if place not in left or not left.isdisjoint(before[place]):
                 continue
-            operation = pair[1]
             part = model.part(operation)
             state = states.get(part, model.initial)
             right, after = model.apply(state, operation)
-            if operation.ret is None or right:
-                rest = [other for other in left if other is not pair]
-                if go(rest, {**states, part: after}):
-                    return True
+            fits = operation.ret is None or right
+            if fits and go(left - {place}, {**states, part: after}):
+                return True
         failed.add(tried)
         return False
 
-    return go(ordered, {})
+    return go(frozenset(before), {})
 
 
 def first_stuck(history, model):
     """Return the first operation, by return, that no order of right answers passes."""
+    if brute_force(history, model):  # an order that passes all passes each
+        return None
     ordered = sorted(history, key=lambda o: o.call)
     answered = sorted((o for o in ordered if o.ret is not None), key=lambda o: o.ret)
     return next((o for o in answered if not brute_force(ordered, model, o)), None)
@@ -67,13 +75,12 @@ def assert_is_a_witness(order, history, model, until=None):
     for _, operation in ordered:
         asked = until is None or (operation.ret or 0) < until.ret
         assert operation.ret is None or not asked or id(operation) in placed
-    for a in ordered:
-        for b in ordered:
-            both = id(a[1]) in placed and id(b[1]) in placed
-            of_one_part = model.part(a[1]) == model.part(b[1])
-            earlier = a[1].ret is not None and a[1].ret < b[1].call
-            if both and (earlier or (of_one_part and precedes(a, b))):
-                assert placed[id(a[1])] < placed[id(b[1])]
+    pairs = [pair for pair in ordered if id(pair[1]) in placed]
+    pairs.sort(key=lambda pair: placed[id(pair[1])])
+    for first, second in combinations(pairs, 2):
+        if precedes(second, first):  # only a client's own, on different parts, may swap
+            assert second[1].ret >= first[1].call
+            assert model.part(second[1]) != model.part(first[1])
 
 
 class Bare:
