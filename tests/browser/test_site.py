@@ -214,6 +214,19 @@ def test_the_download_menu_gives_the_notebook_by_mouse_and_by_keyboard(page, ser
     assert fetched.json() == json.loads((ROOT / f"{CHAPTERS[0]}.ipynb").read_text())
 
 
+def test_folded_code_that_scrolls_is_reached_by_key_once_it_is_shown(open_page, server):
+    page = open_page()
+    # Else a timer that was set while the page loaded could do what the fold has to.
+    page.add_init_script("window.setTimeout = () => {}")
+    page.goto(address(server, CHAPTERS[0]))
+    fold = page.locator("details.hide:visible").first
+    code = fold.locator("pre")
+    code.evaluate("(pre) => { pre.style.cssText = 'height: 1px; overflow: auto' }")
+    fold.locator("summary").click()
+
+    expect(code).to_have_attribute("tabindex", "0")
+
+
 def test_one_menu_is_open_at_a_time_and_its_entries_fit_a_phone(open_page, server):
     page = open_page(**PHONE)
     page.goto(address(server, CHAPTERS[0]))

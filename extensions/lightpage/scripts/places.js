@@ -45,11 +45,13 @@ const scrollContents = () => {
   if (place.top < top || place.bottom > bottom) bar.scrollTop += place.top - top - bar.clientHeight / 4;
 };
 
+const scrolls = (element) => element.scrollWidth > element.clientWidth || element.scrollHeight > element.clientHeight;
+
 const reachScrollable = () => {
-  for (const element of document.querySelectorAll(SCROLLABLE)) {
-    const scrolls = element.scrollWidth > element.clientWidth || element.scrollHeight > element.clientHeight;
-    element.tabIndex = scrolls ? 0 : -1;
-  }
+  // To measure in a shut fold has the browser lay it out; so has a change between two measures.
+  const elements = [...document.querySelectorAll(SCROLLABLE)].filter((each) => !each.closest("details:not([open])"));
+  const scrolling = new Set(elements.filter(scrolls));
+  for (const element of elements) element.tabIndex = scrolling.has(element) ? 0 : -1;
 };
 
 let soon;
@@ -59,8 +61,8 @@ const reachSoon = () => {
 };
 
 followSections();
-scrollContents();
-reachScrollable();
+requestAnimationFrame(scrollContents); // then the page is laid out anyway
 addEventListener("load", reachScrollable);
+addEventListener("toggle", reachScrollable, true);
 addEventListener("resize", reachSoon);
 new MutationObserver(reachSoon).observe(document.getElementById("main-content"), { childList: true, subtree: true });
