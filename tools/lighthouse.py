@@ -46,6 +46,11 @@ new MutationObserver((_, watcher) => {
     watcher.disconnect();
 }).observe(document, {subtree: true, childList: true, attributes: true});
 """
+# An opener that is alive before anything is drawn is of no use yet.
+USABLE_AND_DRAWN = """Math.max(
+    window.usableAfter,
+    performance.getEntriesByName("first-contentful-paint")[0]?.startTime,
+)"""
 TIMES = {
     "first-contentful-paint": "FCP ms",
     "largest-contentful-paint": "LCP ms",
@@ -110,7 +115,7 @@ def opener_usable(address):
         page.goto(address)
         if page.query_selector(OPENER) is None:
             return None
-        return page.wait_for_function("window.usableAfter").json_value()
+        return page.wait_for_function(USABLE_AND_DRAWN).json_value()
 
 
 def tell_opener(address, runs):
