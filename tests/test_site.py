@@ -178,6 +178,14 @@ def test_the_address_of_the_repository_stands_in_one_place():
     ]
 
 
+@pytest.mark.parametrize("name", PAGES)
+def test_styles_and_scripts_of_a_page_come_in_one_round_trip(site, name):
+    """Over HTTP/1.1 a browser asks for six files at a time."""
+    files = soup(site / f"{name}.html").select("link[rel=stylesheet], script[src]")
+
+    assert len(files) <= 6, "join some in extensions/lightpage/bundles.py"
+
+
 def test_every_icon_of_every_page_has_its_glyph(site):
     style = (site / "_static/book.css").read_text("utf-8")
     glyphs = {

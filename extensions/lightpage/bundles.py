@@ -30,6 +30,18 @@ STYLES = [
     "search.css",
     "site.css",
 ]
+# Small files of other extensions, which most pages need. Over HTTP/1.1 a browser asks
+# for six files at a time, and a seventh costs a slow phone half a second.
+ADDED_STYLES = [
+    "quiz.css",
+    "lists.css",
+    "explorable.css",
+    "play.css",
+    "turn.css",
+    "exercises.css",
+    "run.css",
+]
+ADDED_SCRIPTS = ["terms.js", "folds.js"]
 FONTS = {  # file: the classes that ask for it
     "fa-solid-900": {"fas", "fa-solid"},
     "fa-regular-400": {"far", "fa-regular"},
@@ -50,7 +62,7 @@ NEVER_LOADED = (
 )
 # Scripts for what few pages have: the mark in a page that calls for each.
 ON_DEMAND = {"design-tabs.js": "sd-tab-label"}
-IN_BUNDLES = (*STYLES, *NEVER_LOADED)
+IN_BUNDLES = (*STYLES, *ADDED_STYLES, *ADDED_SCRIPTS, *NEVER_LOADED)
 SET_BY_SCRIPT = re.compile(r"[A-Za-z][\w-]+")
 NAME = re.compile(r"[\w-]+")
 # Written when all pages are: the pages ask for them by their content in the end.
@@ -98,7 +110,7 @@ def write_bundles(app, exception):
         for path in sorted(Path(app.outdir).rglob("*.html"))
         if static not in path.parents
     ]
-    script = join_scripts()
+    script = join_scripts(static)
     (static / "book.js").write_text(script, "utf-8")
     used = used_names(pages, static)
     write_style(static, used, properties_named(pages, static), key_of_style(app))
@@ -132,22 +144,25 @@ def write_style(static, used, named, key_file):
     that occur in the pages, and of the code that makes the one from the other.
     """
     full = join_styles(static)
+    # These stay whole: Python in the page draws what no built page holds.
+    added = "\n".join(texts_of(static, ADDED_STYLES))
     known = used.among(set(NAME.findall(full)))
     named = named & set(PROPERTY.findall(full))
     code = "".join(path.read_text("utf-8") for path in sorted(HERE.glob("*.py")))
-    parts = f"{full}{known}{sorted(named)}{code}"
+    parts = f"{full}{added}{known}{sorted(named)}{code}"
     key = hashlib.sha256(parts.encode()).hexdigest()
     target = static / "book.css"
     if target.exists() and key_file.exists() and key_file.read_text("utf-8") == key:
         return
     style = without_idle_properties(purge(full, used), named)
-    target.write_text(with_small_fonts(style, static, used), "utf-8")
+    target.write_text(with_small_fonts(style, static, used) + added, "utf-8")
     key_file.write_text(key, "utf-8")
 
 
-def join_scripts():
+def join_scripts(static):
     """Return the scripts of every page as one, in which each runs by itself."""
     parts = [(HERE / "scripts" / "storage.js").read_text("utf-8")]
+    parts += map(guarded, texts_of(static, ADDED_SCRIPTS))
     parts += [guarded((HERE / "scripts" / name).read_text("utf-8")) for name in SCRIPTS]
     return "\n;".join(parts)
 
@@ -169,8 +184,13 @@ def guarded(script):
 
 def join_styles(static):
     """Return the styles of every page as one."""
-    paths = [path for name in STYLES for path in sorted(static.glob(name))]
-    return "\n".join(path.read_text("utf-8") for path in paths)
+    return "\n".join(texts_of(static, STYLES))
+
+
+def texts_of(static, patterns):
+    """Return the texts of the files that fit the patterns, in the order of these."""
+    paths = [path for pattern in patterns for path in sorted(static.glob(pattern))]
+    return [path.read_text("utf-8") for path in paths]
 
 
 def used_names(pages, static):

@@ -44,6 +44,13 @@ def test_another_style_sheet_makes_it_anew(write):
     assert write("<p>one</p>", "p{color: blue}") == ("p{color: blue}", True)
 
 
+def test_a_rooms_style_comes_last_and_whole_and_makes_it_anew(write, tmp_path):
+    write("<p>one</p>")
+    (tmp_path / "play.css").write_text(".drawn-later{color:blue}")
+
+    assert write("<p>one</p>") == ("p{color: red}.drawn-later{color:blue}", True)
+
+
 def test_other_code_makes_it_anew(write, monkeypatch, tmp_path):
     write("<p>one</p>")
     (tmp_path / "purge.py").write_text("# another way")
@@ -52,12 +59,14 @@ def test_other_code_makes_it_anew(write, monkeypatch, tmp_path):
     assert write("<p>one</p>") == ("p{color: red}", True)
 
 
-def test_no_script_ends_the_next_one_or_is_ended_by_storage():
-    script = bundles.join_scripts()
+def test_no_script_ends_the_next_one_or_is_ended_by_storage(tmp_path):
+    (tmp_path / "terms.js").write_text("// of another extension")
+    script = bundles.join_scripts(tmp_path)
+    count = len(bundles.SCRIPTS) + 1
 
     start = "try {(function (localStorage, sessionStorage) {\n"
-    assert script.count(start) == len(bundles.SCRIPTS)
-    assert script.count("catch (error) { reportError(error) }") == len(bundles.SCRIPTS)
+    assert script.count(start) == count
+    assert script.count("catch (error) { reportError(error) }") == count
 
 
 def test_a_property_that_a_script_begins_to_name_comes_back(write):
