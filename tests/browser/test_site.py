@@ -214,8 +214,8 @@ def test_the_download_menu_gives_the_notebook_by_mouse_and_by_keyboard(page, ser
     assert fetched.json() == json.loads((ROOT / f"{CHAPTERS[0]}.ipynb").read_text())
 
 
-def test_folded_code_that_scrolls_is_reached_by_key_once_it_is_shown(open_page, server):
-    page = open_page()
+def test_folded_code_that_scrolls_is_reached_by_key_once_it_is_shown(context, server):
+    page = context.new_page()
     # Else a timer that was set while the page loaded could do what the fold has to.
     page.add_init_script("window.setTimeout = () => {}")
     page.goto(address(server, CHAPTERS[0]))
