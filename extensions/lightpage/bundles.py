@@ -4,6 +4,8 @@ import hashlib
 import re
 from pathlib import Path
 
+from live.page import make_small
+
 from lightpage.icons import icons_in, subset
 from lightpage.long_lines import wrap_long_lines
 from lightpage.purge import PROPERTY, Used, purge, without_idle_properties
@@ -112,6 +114,7 @@ def write_bundles(app, exception):
     ]
     script = join_scripts(static)
     (static / "book.js").write_text(script, "utf-8")
+    make_small(static / "book.js")
     used = used_names(pages, static)
     write_style(static, used, properties_named(pages, static), key_of_style(app))
     written = [name for name in STAMPED if (static / name).exists()]
