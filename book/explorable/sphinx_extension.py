@@ -12,11 +12,11 @@ FIGURE = '<figure class="xp-figure" data-'
 
 def setup(app):
     """Loaded by `local_extensions` in ``_config.yml``."""
-    for kind, script, priority in (
-        ("knobs", "explorable.js", 500),
-        ("steps", "explorable.js", 500),
-        ("play", "play.js", 400),  # an opener is on the first screen
-        ("turn", "turn.js", 400),
+    for kind, script, priority, loading in (
+        ("knobs", "explorable.js", 500, "defer"),
+        ("steps", "explorable.js", 500, "defer"),
+        ("play", "play.js", 400, "async"),  # an opener is on the first screen
+        ("turn", "turn.js", 400, "defer"),
     ):
         add_assets(
             app,
@@ -25,6 +25,7 @@ def setup(app):
             style="explorable.css",
             script=script,
             priority=priority,
+            loading=loading,
         )
     # Both kinds of opener are the same card.
     for kind, style in (("play", "play"), ("turn", "play"), ("turn", "turn")):

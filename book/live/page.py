@@ -5,10 +5,12 @@ from pathlib import Path
 KINDS = {".css": "text/css", ".js": "text/javascript"}
 
 
-def add_assets(app, *, static, mark, style, script=None, priority=500):
+def add_assets(app, *, static, mark, style, script=None, priority=500, loading="defer"):
     """Load files of the folder ``static`` on each page whose HTML holds ``mark``.
 
-    Other pages load nothing of the room. Scripts of a lower ``priority`` run first.
+    Scripts run when the page is parsed, those of a lower ``priority`` first. With
+    ``loading="async"`` one runs as soon as it is there. The site joins the styles that
+    ``extensions/lightpage/bundles.py`` names into its one style sheet.
     """
 
     def add_folder(app, config):
@@ -18,7 +20,7 @@ def add_assets(app, *, static, mark, style, script=None, priority=500):
         if mark in context.get("body", ""):
             app.add_css_file(style)
             if script:
-                app.add_js_file(script, priority, loading_method="defer")
+                app.add_js_file(script, priority, loading_method=loading)
 
     def shrink(app, exception):
         if exception is None and app.builder.format == "html":

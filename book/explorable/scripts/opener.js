@@ -17,16 +17,16 @@ function keep(name, ways) {
 
 function kept(name) {
   try {
-    const ways = JSON.parse(localStorage.getItem(SPACE + name));
-    return Array.isArray(ways) ? ways.filter((way) => typeof way === "string") : [];
+    // What is no list has no filter, and is dropped like what cannot be read.
+    return JSON.parse(localStorage.getItem(SPACE + name)).filter((way) => typeof way === "string");
   } catch { return []; }
 }
 
 // The numbers of the states on a way, or null if the way does not fit the graph.
 export function follow(states, way) {
   const numbers = [0];
-  for (const choice of way === "" ? [] : way.split(".")) {
-    const move = /^\d+$/.test(choice) ? states[numbers.at(-1)][2][choice] : undefined;
+  for (const choice of way ? way.split(".") : []) {
+    const move = /^\d+$/.test(choice) && states[numbers.at(-1)][2][choice];
     if (!move) return null;
     numbers.push(move[2]);
   }

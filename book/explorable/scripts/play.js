@@ -3,6 +3,12 @@
 import { all } from "./dom.js";
 import { play } from "./opener.js";
 
-all(document, "figure[data-play]").forEach(play);
+// An opener that is alive has no picture at rest any more.
+const playAll = () => all(document, "figure[data-play]:has(.xp-rest)").forEach(play);
+
+// This may run while the page still loads, so that its first screen is alive when it is
+// first drawn. A link may scroll to an opener, and for that the page has to be whole.
+if (!location.hash || document.readyState !== "loading") playAll();
+document.addEventListener("readystatechange", playAll);
 // What a cell has drawn in the page can be played, too.
-document.addEventListener("course:drawn", ({ target }) => all(target, "figure[data-play]").forEach(play));
+document.addEventListener("course:drawn", playAll);

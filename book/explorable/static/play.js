@@ -15,14 +15,13 @@ function keep(name, ways) {
 }
 function kept(name) {
   try {
-    const ways = JSON.parse(localStorage.getItem(SPACE + name));
-    return Array.isArray(ways) ? ways.filter((way) => typeof way === "string") : [];
+    return JSON.parse(localStorage.getItem(SPACE + name)).filter((way) => typeof way === "string");
   } catch { return []; }
 }
 function follow(states, way) {
   const numbers = [0];
-  for (const choice of way === "" ? [] : way.split(".")) {
-    const move = /^\d+$/.test(choice) ? states[numbers.at(-1)][2][choice] : undefined;
+  for (const choice of way ? way.split(".") : []) {
+    const move = /^\d+$/.test(choice) && states[numbers.at(-1)][2][choice];
     if (!move) return null;
     numbers.push(move[2]);
   }
@@ -235,6 +234,8 @@ function play(figure) {
   addEventListener("hashchange", followLink);
   followLink();
 }
-all(document, "figure[data-play]").forEach(play);
-document.addEventListener("course:drawn", ({ target }) => all(target, "figure[data-play]").forEach(play));
+const playAll = () => all(document, "figure[data-play]:has(.xp-rest)").forEach(play);
+if (!location.hash || document.readyState !== "loading") playAll();
+document.addEventListener("readystatechange", playAll);
+document.addEventListener("course:drawn", playAll);
 })();
