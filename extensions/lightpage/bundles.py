@@ -14,6 +14,7 @@ from lightpage.slim import slim
 HERE = Path(__file__).parent
 # What a reader does with any page; page.js is about the whole of it.
 SCRIPTS = [
+    "loading.js",
     "colours.js",
     "dialogs.js",
     "places.js",

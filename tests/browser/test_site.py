@@ -287,3 +287,22 @@ def test_the_print_form_is_the_article_in_black_on_white(looked_at, server, name
     page.evaluate("dispatchEvent(new Event('afterprint'))")
 
     assert page.evaluate("document.documentElement.dataset.theme") == "dark"
+
+
+@pytest.mark.parametrize(("place", "early"), [("", "auto"), ("#sources", "visible")])
+def test_later_sections_wait_only_while_a_page_loads_at_its_top(
+    context, server, place, early
+):
+    page = context.new_page()
+    last = page.locator("section#sources")
+
+    def look_and_send(route):
+        expect(last).to_have_css("content-visibility", early)
+        route.continue_()
+
+    page.route("**/book.js*", look_and_send, times=1)
+    # A tab in the background has no frames, and has to get whole all the same.
+    page.add_init_script("window.requestAnimationFrame = () => {}")
+    page.goto(address(server, CHAPTERS[0]) + place)
+
+    expect(last).to_have_css("content-visibility", "visible")

@@ -60,9 +60,12 @@ const reachSoon = () => {
   soon = setTimeout(reachScrollable, SETTLED);
 };
 
-followSections();
 requestAnimationFrame(scrollContents); // then the page is laid out anyway
-addEventListener("load", reachScrollable);
-addEventListener("toggle", reachScrollable, true);
-addEventListener("resize", reachSoon);
-new MutationObserver(reachSoon).observe(document.getElementById("main-content"), { childList: true, subtree: true });
+// To measure earlier would lay out the sections that loading.js lets wait.
+addEventListener("load", () => {
+  followSections();
+  reachScrollable();
+  addEventListener("toggle", reachScrollable, true);
+  addEventListener("resize", reachSoon);
+  new MutationObserver(reachSoon).observe(document.getElementById("main-content"), { childList: true, subtree: true });
+});
