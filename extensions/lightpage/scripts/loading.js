@@ -4,13 +4,17 @@
 "use strict";
 
 const page = document.documentElement.dataset;
-const waiting = [...document.querySelectorAll("article > section > section ~ section")];
+const sections = document.querySelectorAll("article > section > section ~ section");
+const waiting = [...sections];
 
 const layOutNext = () => {
   if (!("loading" in page) || waiting.length === 0) return;
-  waiting.shift().classList.add("laid-out");
+  waiting.shift().setAttribute("data-laid-out", "");
   requestAnimationFrame(layOutNext);
 };
 
 requestAnimationFrame(layOutNext);
-addEventListener("load", () => delete page.loading);
+addEventListener("load", () => {
+  delete page.loading;
+  for (const section of sections) section.removeAttribute("data-laid-out");
+});
