@@ -4,7 +4,7 @@ import { all } from "./dom.js";
 import { play } from "./opener.js";
 
 // An opener that is alive has no picture at rest any more.
-const playAll = () => all(document, "figure[data-play]:has(.xp-rest)").forEach(play);
+const playAll = () => all(document, ".xp-rest").forEach((rest) => play(rest.closest("figure")));
 
 // This may run while the page still loads, so that its first screen is alive when it is
 // first drawn. A link may scroll to an opener, and for that the page has to be whole.

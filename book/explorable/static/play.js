@@ -234,7 +234,7 @@ function play(figure) {
   addEventListener("hashchange", followLink);
   followLink();
 }
-const playAll = () => all(document, "figure[data-play]:has(.xp-rest)").forEach(play);
+const playAll = () => all(document, ".xp-rest").forEach((rest) => play(rest.closest("figure")));
 if (!location.hash || document.readyState !== "loading") playAll();
 document.addEventListener("readystatechange", playAll);
 document.addEventListener("course:drawn", playAll);
