@@ -1,4 +1,4 @@
-"""Sphinx: the style of tasks, only on the pages that have one."""
+"""Sphinx: the style of tasks, for the pages that have one."""
 
 from pathlib import Path
 

@@ -1,4 +1,4 @@
-"""Sphinx: load script and style only on pages with a figure to play with."""
+"""Sphinx: script and style for the pages with a figure to play with."""
 
 from pathlib import Path
 

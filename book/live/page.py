@@ -1,4 +1,4 @@
-"""Sphinx: a room's script and style, only on the pages that need them, and small."""
+"""Sphinx: a room's script and style, for the pages that need them, and small."""
 
 from pathlib import Path
 
