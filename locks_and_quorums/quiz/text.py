@@ -58,6 +58,7 @@ def _text(renderer, tokens, index, options, environment):
     return escapeHtml(tokens[index].content).replace("$", "<span>$</span>")
 
 
+@cache  # a build renders each question for several pages, lists and exports
 def inline(text):
     """HTML of a line of Markdown.
 
@@ -67,6 +68,7 @@ def inline(text):
     return _markdown().renderInline(text.strip()).strip()
 
 
+@cache
 def blocks(text):
     """HTML of paragraphs, lists and tables."""
     return _markdown().render(text).strip()

@@ -1,6 +1,7 @@
 """The content of the archive's pages."""
 
 from dataclasses import dataclass
+from functools import cache
 from html import escape
 
 from markdown_it import MarkdownIt
@@ -45,6 +46,7 @@ def retired(kind: Kind) -> list[str]:
     return [name for name in files if files[name].is_relative_to(PACKAGE / "compat")]
 
 
+@cache  # `make watch` asks at every save, and restarts when Python code changes
 def simulation_page(name: str) -> Page:
     """Draw a retired simulation."""
     title = name.replace("-", " ").capitalize()
