@@ -4,6 +4,7 @@
 """
 
 import json
+import os
 import shutil
 import subprocess
 import sys
@@ -24,6 +25,7 @@ from serving import serve  # noqa: E402
 CHAPTER = "book/race-conditions"
 CHAPTERS = [name for name in test_weight.NOTEBOOKS if not test_weight.is_lab(name)]
 EDITS = 5
+PATIENCE = 180_000  # ms; a slow rebuild is a figure to report, not an error
 
 
 def weights(site, chapters):
@@ -52,8 +54,16 @@ def watched_copy():
         copy = Path(folder) / "course"
         left_out = shutil.ignore_patterns("_build", ".*", "node_modules")
         shutil.copytree(ROOT, copy, ignore=left_out)
-        watch = [sys.executable, copy / "tools/watch.py", "--port", "0"]
-        server = subprocess.Popen(watch, stdout=subprocess.PIPE, text=True, cwd=copy)
+        packages = "tools/runpage/node_modules"
+        (copy / packages).symlink_to(ROOT / packages)
+        server = subprocess.Popen(
+            [sys.executable, copy / "tools/watch.py", "--port", "0"],
+            cwd=copy,
+            # With the original's package, no question would find its page in the copy.
+            env=os.environ | {"PYTHONPATH": str(copy)},
+            stdout=subprocess.PIPE,
+            text=True,
+        )
         try:
             told = next(line for line in server.stdout if "http://" in line)
             address = told[told.index("http://") :].split()[0]
@@ -68,6 +78,7 @@ def seconds_to_screen():
     taken = []
     with watched_copy() as (copy, address), chromium() as browser:
         page = browser.new_page()
+        page.set_default_timeout(PATIENCE)
         # The page hears of the next build once it has asked for news.
         with page.expect_request("**/reload"):
             page.goto(f"{address}/{CHAPTER}.html")
