@@ -131,7 +131,7 @@ def test_a_leader_is_drawn_below_the_votes_that_elect_it():
     five = f'{last}\n        Follower("n4"),\n        Follower("n5"),'
     story = shown_by(Section("raft").replaced([(last, five)]))
 
-    win = re.search(r"(n\d): [^.]*role = leader", story)
+    win = re.search(r"(n\d): [^.]*elected = True", story)
     assert story[: win.start()].count(f"voted_for = {win[1]}") >= 3
 
 
