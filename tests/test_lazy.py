@@ -50,6 +50,7 @@ def test_a_protocol_loads_only_the_simulator_code_that_it_uses():
     }
 
 
+@pytest.mark.slow
 def test_grading_an_exercise_loads_no_unrelated_part():
     modules = loaded_by(
         f"from {NAME}.grading import judge, open_task\n"

@@ -215,6 +215,7 @@ def test_binder_and_the_tests_install_the_clients_of_the_labs():
     assert labs <= declared("binder/requirements.txt")
 
 
+@pytest.mark.slow
 def test_binder_installs_the_tested_versions_and_no_build_tools():
     def lines(*paths):
         text = "".join(path.read_text("utf-8") for path in paths)

@@ -48,6 +48,9 @@ SLOW = (
     # These read every notebook, as `make style` has just done.
     "tools/test_lists.py",
     "tools/test_second_form.py::test_the_glossary_of_the_course",
+    # These parse every module, or every question of several releases.
+    "compat/saved_work/test_released_questions.py",
+    "test_layers.py",
 )
 
 # Nothing here guards against lost work, a wrong pass, a harmful step or a broken

@@ -21,7 +21,7 @@ SEARCHES = {"search", "reach", "explore"}
 def problems_of(name):
     """Return an exercise's problems, one per line, after grading all of its cases.
 
-    >>> problems_of("order-the-locks")
+    >>> problems_of("plan-a-write")
     []
     """
     if name not in task_names():

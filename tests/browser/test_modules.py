@@ -110,6 +110,7 @@ def test_what_cannot_be_joined_is_told(write, modules, message):
     assert message in str(caught.value)
 
 
+@pytest.mark.slow
 def test_every_build_bundles_the_scripts_outside_the_sources(tmp_path):
     source, site = tmp_path / "source", tmp_path / "site"
     for folder in ("scripts", "static"):

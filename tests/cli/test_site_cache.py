@@ -19,6 +19,7 @@ def source(tmp_path):
     return tmp_path / "source"
 
 
+@pytest.mark.slow
 def test_the_fingerprint_follows_sources_and_settings(source, monkeypatch):
     original = fingerprint(source)
     (source / "book/__pycache__").mkdir()

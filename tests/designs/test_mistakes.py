@@ -45,7 +45,9 @@ def design(serve):
         ("redis.pipeline().set('k', 1)", "execute"),
         ("1 + await redis.get('k')", "TypeError"),
         ("while True: pass", "loop"),
-        ("while True: await redis.incr('k')", "looping"),
+        pytest.param(
+            "while True: await redis.incr('k')", "looping", marks=pytest.mark.slow
+        ),
         ("await redis.set('k', str(uuid.uuid4()))", "run again"),
         ("await redis.set('k', int(random.random() < 2))", "run again"),
         ("await asyncio.sleep(1)", "asyncio.sleep"),
@@ -320,6 +322,7 @@ async def move(db, source, target):
 """
 
 
+@pytest.mark.slow
 def test_a_deadlock_is_a_transaction_rollback_error():
     def catching(error):
         return Answer(RETRIES_A_DEADLOCK.format(error), "move", GIVES).watch(

@@ -40,6 +40,7 @@ ENDLESS = replace(
 )
 
 
+@pytest.mark.slow
 def test_five_servers_and_two_clients_fit():
     layout = crowded().stages[0].layout
 
@@ -101,6 +102,7 @@ def test_text_is_escaped():
     assert "<u>" not in diagram(scene, "<u>")._repr_html_()
 
 
+@pytest.mark.slow
 @given(st.text("aW→i \n"), st.integers(14, 200))
 def test_wrapping_loses_nothing_and_fits(text, width):
     lines = wrap(text, width)

@@ -53,6 +53,7 @@ def test_who_is_named_in_what_was_tried(name, facts):
     assert mentions_in_order(said, facts), said
 
 
+@pytest.mark.slow
 def test_a_check_by_value_is_right_and_gets_a_note():
     repairs = {c.title: c.code for c in cases_of("mend-the-fence") if c.passes}
     note = "ABA problem"

@@ -89,6 +89,7 @@ def test_pasted_code_passes(source):
     assert judge("find-the-rule", source).ok
 
 
+@pytest.mark.slow
 def test_pasted_cells_pass_in_ipython(tmp_path):
     cell = "%%task find-the-rule" + SOLUTION
     indented = textwrap.indent(cell, "  ")

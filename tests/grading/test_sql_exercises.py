@@ -36,6 +36,7 @@ def test_three_of_the_five_shops_have_a_race():
     assert racy == [True, True, True, False, False]
 
 
+@pytest.mark.slow
 def test_only_unusual_solutions_get_a_remark():
     texts = {
         case.title: judge("order-the-locks", case.code).text

@@ -1,6 +1,7 @@
 """Every exercise gives each of its known solutions the expected verdict.
 
-The quick tier grades only the published solution and the starter of current exercises.
+The quick tier grades only the published solution and the starter, of the current
+exercises whose searches are short.
 """
 
 import json
@@ -17,8 +18,26 @@ from locks_and_quorums.website.archive.pages import retired
 
 NAMES = list(task_names())
 ARCHIVED = retired("exercise")
-QUICK_IF_CURRENT = [
-    pytest.param(name, marks=[pytest.mark.slow] * (name in ARCHIVED)) for name in NAMES
+COSTLY = {
+    "accept-one-ride",
+    "bid-and-close",
+    "buy-with-credit",
+    "claim-a-run",
+    "fan-out-and-delete",
+    "finish-the-breaker",
+    "finish-the-read",
+    "move-money-once",
+    "pay-several-accounts",
+    "save-with-a-merge",
+    "sell-a-gift-card-once",
+    "sell-a-seat",
+    "sell-by-bank-transfer",
+    "send-once-in-order",
+    "top-up-by-webhook",
+}
+QUICK_IF_CHEAP = [
+    pytest.param(name, marks=[pytest.mark.slow] * (name in COSTLY or name in ARCHIVED))
+    for name in NAMES
 ]
 # An archived exercise's solution and starter are graded on every push, and so are its
 # released solutions, in tests/compat.
@@ -40,7 +59,7 @@ def cells_with_tasks():
     return found
 
 
-@pytest.mark.parametrize("name", QUICK_IF_CURRENT)
+@pytest.mark.parametrize("name", QUICK_IF_CHEAP)
 def test_the_solution_passes_and_the_starter_fails(name):
     task = open_task(name)
     right, wrong = judged(name, task.solution), judged(name, task.starter)
@@ -71,7 +90,7 @@ def test_what_was_tried_is_said_in_a_readers_words(name):
         assert "time" not in said.split()
 
 
-@pytest.mark.parametrize("name", QUICK_IF_CURRENT)
+@pytest.mark.parametrize("name", QUICK_IF_CHEAP)
 def test_a_broken_starter_is_drawn_to_be_played(name):
     task = open_task(name)
 

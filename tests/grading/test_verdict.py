@@ -42,6 +42,7 @@ def test_as_text_the_backticks_stay():
     assert said == "Not yet. There is no `broken`."
 
 
+@pytest.mark.slow
 def test_only_the_unchanged_starter_is_neutral():
     task = open_task("find-the-rule")
     sources = task.starter.strip(), task.starter.replace("<", ">"), task.solution

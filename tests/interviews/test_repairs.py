@@ -10,6 +10,7 @@ from locks_and_quorums.grading.task import judge, open_task
 from locks_and_quorums.interviews.source import read_interview
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("page", "name", "point"),
     [

@@ -86,7 +86,7 @@ async def uses_asyncio(register):
     ("client", "advice"),
     [
         (forgets_await, "Put `await` before"),
-        (spins, "never lets anything else run"),
+        pytest.param(spins, "never lets anything else run", marks=pytest.mark.slow),
         (peeks, "on another machine"),
         (uses_asyncio, "simulated time"),
     ],

@@ -178,6 +178,7 @@ def test_an_invalidation_can_overtake_a_response(is_careful):
     assert found.ok is is_careful
 
 
+@pytest.mark.slow
 def test_a_search_that_only_sampled_late_responses_is_inconclusive():
     def search(is_careful, limit):
         def system():

@@ -177,6 +177,7 @@ def test_nothing_starts_on_the_eve_unless_the_plan_does(many):
             assert rehearsal["topics"][0] in pages(plan, "design")
 
 
+@pytest.mark.slow
 def test_more_time_adds_a_mock_then_the_whole_core_then_practice_then_the_rest():
     arrivals = {}
     days = range(7, 26)

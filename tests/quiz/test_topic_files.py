@@ -86,6 +86,7 @@ def test_a_clash_of_ids_or_titles_names_the_other_topic(root, id, title):
     assert "hot_tea/questions.yml" in error.text
 
 
+@pytest.mark.slow
 def test_the_released_folder_names_still_give_the_whole_course(monkeypatch):
     monkeypatch.chdir(BOOK)
     assert show("D1", "quizzes").question.id == "D1"

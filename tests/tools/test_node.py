@@ -43,6 +43,7 @@ def test_an_old_system_node_is_passed_over(system, version):
     assert ran.stdout.startswith("v2")
 
 
+@pytest.mark.slow
 def test_npm_of_the_package_runs_where_the_system_has_none(system):
     ran = system("npm", "--version", node="echo v18.0.0")
 

@@ -14,6 +14,7 @@ PARSE = """const text = require("fs").readFileSync(0, "utf8");
 console.log(JSON.stringify(require("gift-pegjs").parse(text)));"""
 
 
+@pytest.mark.slow
 @pytest.mark.skipif(
     not (ROOT / "tools/gift/node_modules").exists() and not os.getenv("LOCKS_NO_SKIP"),
     reason="run `make tools/gift/node_modules`",

@@ -74,6 +74,7 @@ def test_an_end_that_is_no_time_is_refused(until):
         World(seed=1).run(until=until)
 
 
+@pytest.mark.slow
 @given(st.integers())
 def test_the_same_seed_gives_the_same_trace(seed):
     assert storm(seed).trace == storm(seed).trace

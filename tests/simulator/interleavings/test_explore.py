@@ -102,6 +102,7 @@ def test_write_skew_leaves_nobody_on_call():
     assert (found.bad_schedules, found.schedules) == (4, 6)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("merge", [False, True])
 @pytest.mark.parametrize(
     ("bound", "bad", "total"), [(0, 0, 24), (1, 144, 312), (2, 1656, 2424)]
@@ -149,6 +150,7 @@ def test_one_order_for_all_locks_never_deadlocks():
     assert explore(table("xy", "xy", "xy")).deadlocks == 0
 
 
+@pytest.mark.slow
 def test_four_clients_of_four_steps_are_counted_exactly():
     def worker(shop):
         yield "look"
@@ -488,6 +490,7 @@ def race_of(programs):
     return race
 
 
+@pytest.mark.slow
 @settings(max_examples=150)
 @given(programs, st.sampled_from([None, 0, 1, 2]), st.booleans())
 def test_merging_equal_states_changes_no_count(programs, preemptions, watch):
@@ -508,6 +511,7 @@ def test_merging_equal_states_changes_no_count(programs, preemptions, watch):
     assert merged.shortest == plain.shortest
 
 
+@pytest.mark.slow
 @settings(max_examples=50)
 @given(programs)
 def test_every_schedule_listed_can_be_replayed(programs):

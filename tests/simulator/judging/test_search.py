@@ -74,6 +74,7 @@ def test_a_limit_below_one_is_refused(limit):
         check_linearizable([], CasRegister(), limit=limit)
 
 
+@pytest.mark.slow
 def test_memory_is_bounded_by_the_limit():
     history = crowd(wrong=True)
     peaks = []

@@ -201,6 +201,7 @@ def broken_pairs(check, history, order):
     ]
 
 
+@pytest.mark.slow
 @settings(max_examples=300)
 @given(histories(), st.sampled_from(ALL))
 def test_a_guarantee_holds_when_no_pair_leads_back(case, check):

@@ -14,6 +14,7 @@ def count_to(most):
     return one_more
 
 
+@pytest.mark.slow
 def test_the_rule_of_figure_8_that_counts_copies_alone_loses_a_committed_entry():
     found = search(State(), steps(only_own_term=False), safe)
 
@@ -25,6 +26,7 @@ def test_the_rule_of_figure_8_that_counts_copies_alone_loses_a_committed_entry()
     )
 
 
+@pytest.mark.slow
 def test_the_rule_of_raft_keeps_every_committed_entry():
     found = search(State(), steps(only_own_term=True), safe)
 

@@ -79,6 +79,7 @@ class Breaker:
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("style", STYLES)
 def test_a_breaker_may_be_made_of_what_cannot_be_copied(style):
     judged = judge(TASK.name, STYLES[style])

@@ -36,6 +36,7 @@ def test_the_port_matches():
     assert kinds >= {"succeeded", "failed", "timed-out", "refused", "rejected"}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("delay", [0, 37, 1_050, 3_000])
 def test_the_guide_is_true(delay):
     steps = [*live.SIMULATION.guided_run(delay)]

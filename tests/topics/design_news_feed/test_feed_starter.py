@@ -1,5 +1,7 @@
 """The feed's first design has each of the flaws that the page asks about."""
 
+import pytest
+
 from locks_and_quorums.topics.design_news_feed import design, exercise
 
 
@@ -9,6 +11,7 @@ def failures():
     return [each.check() for each in design.feeds(*handlers)]
 
 
+@pytest.mark.slow
 def test_the_author_misses_her_post_and_a_follower_gets_them_out_of_order():
     posting, _, two_authors, *_ = failures()
 
@@ -16,6 +19,7 @@ def test_the_author_misses_her_post_and_a_follower_gets_them_out_of_order():
     assert two_authors.world.replies["Bob"] == [[99, 100]]
 
 
+@pytest.mark.slow
 def test_a_deleted_post_is_shown():
     replies = failures()[1].world.replies
 

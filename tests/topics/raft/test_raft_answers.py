@@ -120,6 +120,7 @@ def test_log_repair_removes_only_the_unacknowledged_write():
     assert tuple(entry.command for entry in end.servers["n1"].log) == end.acknowledged
 
 
+@pytest.mark.slow
 def test_after_a_denied_vote_the_fix_suggests_the_server_that_can_win():
     game = raft_consensus.opener().stages[-1].stage.model
     _, denied, _, elected = game.replay(

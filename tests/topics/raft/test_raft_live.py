@@ -114,6 +114,7 @@ def test_each_prediction_is_answered_only_after_the_reader_has_watched():
         assert result.answer in question.choices
 
 
+@pytest.mark.slow
 def test_compaction_changes_no_message_or_log(monkeypatch):
     def observable(model, actions):
         # As with a real snapshot, a restarted server doesn't reapply what it forgot.
@@ -131,6 +132,7 @@ def test_compaction_changes_no_message_or_log(monkeypatch):
     assert forgotten > 100
 
 
+@pytest.mark.slow
 def test_logs_stay_short_and_a_full_one_recovers():
     model = TimedCluster(1)
     writes = [(tick, "write", 1) for tick in range(0, 3_000, 20)]

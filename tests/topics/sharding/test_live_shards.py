@@ -25,6 +25,7 @@ def settle(**settings):
     return last_tick(events)
 
 
+@pytest.mark.slow
 def test_the_port_matches():
     assert assert_port_matches(SIMULATION, ticks=150) == {"shard", "read"}
 

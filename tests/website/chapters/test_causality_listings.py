@@ -2,6 +2,7 @@
 
 from itertools import permutations
 
+import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 from listings import listing
@@ -28,6 +29,7 @@ def test_a_post_is_visible_exactly_when_it_and_all_its_causes_have_arrived():
         assert not replica.held
 
 
+@pytest.mark.slow
 @given(st.lists(st.tuples(st.sampled_from("WEN"), st.none() | st.integers(0, 20))))
 def test_a_lamport_timestamp_is_above_all_that_its_server_has_seen(events):
     new_clock = pasted(listing("lamport-clock"))["LamportClock"]

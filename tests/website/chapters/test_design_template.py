@@ -3,6 +3,7 @@
 import subprocess
 import sys
 
+import pytest
 from building import ROOT
 from listings import listing
 
@@ -26,6 +27,7 @@ def test_the_listing_passes(tmp_path):
     assert "1 passed" in done.stdout
 
 
+@pytest.mark.slow
 def test_a_handler_that_forgets_retries_fails_with_its_counterexample(tmp_path):
     code = listing("design-pytest").replace(
         "await db.execute", "tag = await db.execute"

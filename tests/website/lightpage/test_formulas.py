@@ -45,6 +45,7 @@ def build(tmp_path, monkeypatch):
     return run
 
 
+@pytest.mark.slow
 def test_formulas_stand_on_the_page_as_mathml(build):
     page = (build() / "index.html").read_text()
 

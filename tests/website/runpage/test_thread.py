@@ -112,6 +112,7 @@ def test_each_print_is_told_at_once():
     assert "".join(told) == "1\n2\n"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "header",
     [

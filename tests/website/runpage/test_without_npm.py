@@ -67,6 +67,7 @@ def test_without_the_packages_no_page_has_run_buttons(monkeypatch, tmp_path):
     assert not (tmp_path / "html" / "_static" / "run").exists()
 
 
+@pytest.mark.slow
 def test_with_them_the_same_pages_have_run_buttons(monkeypatch, tmp_path):
     monkeypatch.setattr(bundle, "is_possible", lambda: True)
     monkeypatch.setattr(bundle, "write", lambda site: None)
