@@ -9,6 +9,7 @@ from locks_and_quorums.recordings.everything import RECORDERS
 from locks_and_quorums.recordings.record import record
 from locks_and_quorums.recordings.run import RecordingError
 from locks_and_quorums.recordings.scenarios import transfers
+from locks_and_quorums.recordings.transcripts import RELEASED
 from locks_and_quorums.servers.postgres import PostgresCluster
 
 SERVER = re.compile('"server": "PostgreSQL [^"]*"')
@@ -37,7 +38,8 @@ def test_nothing_is_stored_that_is_not_recorded_anew():
 
     of_others = folder.parent / "etcd-2.0.json"  # what Jepsen recorded
     stored = {*folder.parent.rglob("*.json"), *TARGET.parent.glob("*.json")}
-    assert stored == {*RECORDERS, TARGET, of_others}
+    # What released chapters quote is frozen: see compat/test_lab_quotations.py.
+    assert stored == {*RECORDERS, TARGET, of_others, RELEASED}
 
 
 def test_a_move_that_nothing_ends_is_named(connect, monkeypatch):

@@ -68,7 +68,7 @@ def checkout(tmp_path):
     root = tmp_path / "course"
     ignored = shutil.ignore_patterns(".*", "_build", "node_modules", "__pycache__")
     root.mkdir()
-    for name in ("book", "locks_and_quorums", "tests", "tools"):
+    for name in ("book", "docs", "locks_and_quorums", "tests", "tools"):
         shutil.copytree(ROOT / name, root / name, ignore=ignored)
     for path in [*filter(os.path.isfile, ROOT.iterdir())]:
         shutil.copy(path, root)
