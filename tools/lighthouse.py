@@ -23,6 +23,7 @@ from pathlib import Path
 from statistics import median
 
 from harness.browsing import QUIET, find_browser
+from playwright.sync_api import TimeoutError as BrowserTimeoutError
 from playwright.sync_api import sync_playwright
 from serving import serve
 
@@ -134,7 +135,11 @@ def simulation_times(address):
 
 def tell_opener(address, runs):
     """Print how long the opener of a page takes; return whether that is well."""
-    results = [simulation_times(address) for _ in range(runs)]
+    try:
+        results = [simulation_times(address) for _ in range(runs)]
+    except BrowserTimeoutError:
+        print("  failed: the page's simulation didn't respond")
+        return False
     if None in results:
         return True
     good = True

@@ -83,7 +83,9 @@ def measurements(site: Path, *names: str) -> Iterator[tuple[str, str, str]]:
                     device_scale_factor=2,
                     has_touch=True,
                 )
-                page.goto(f"{address}/{pages[name].as_posix()}")
+                # An anchor lays out the whole page. Otherwise the first scroll does,
+                # which pushes a later simulation off the screen, where it pauses.
+                page.goto(f"{address}/{pages[name].as_posix()}#main-content")
                 session = page.context.new_cdp_session(page)
                 session.send("Emulation.setCPUThrottlingRate", {"rate": slowdown})
                 frames, taps = play(page, name)

@@ -4,6 +4,7 @@ import json
 from types import SimpleNamespace
 
 import lighthouse
+from playwright import sync_api
 
 WARNING = "The tested device appears to have a slower CPU than Lighthouse expects."
 REPORT = {
@@ -21,3 +22,13 @@ def test_a_warning_is_printed_once_and_fails_nothing(monkeypatch, capsys):
 
     assert lighthouse.main(["book/index", "--runs", "2"]) == 0
     assert capsys.readouterr().out.count(WARNING) == 1
+
+
+def test_a_simulation_that_never_starts_is_reported_as_a_failure(monkeypatch, capsys):
+    def time_out(_):
+        raise sync_api.TimeoutError("Timeout 30000ms exceeded.")
+
+    monkeypatch.setattr(lighthouse, "simulation_times", time_out)
+
+    assert lighthouse.tell_opener("page.html", runs=2) is False
+    assert "didn't respond" in capsys.readouterr().out
