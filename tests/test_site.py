@@ -432,3 +432,10 @@ def test_a_page_has_the_description_that_its_author_wrote(site):
 
     written = notebook["metadata"]["myst"]["html_meta"]["description"]
     assert page.select_one("meta[name=description]")["content"] == written
+
+
+def test_no_comment_is_shown_as_text(site):
+    """Markdown takes a comment within a line for text if it has `--` inside."""
+    texts = {page: soup(site / f"{page}.html").get_text() for page in PAGES}
+
+    assert [page for page in PAGES if re.search("<![-\N{EN DASH}]", texts[page])] == []

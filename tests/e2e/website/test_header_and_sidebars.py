@@ -439,6 +439,17 @@ def test_folds_are_open_on_paper_and_shut_again(page, samples):
     assert folds.evaluate_all(closed) == count
 
 
+def test_folded_code_is_printed_without_fading_in(page, server):
+    page.emulate_media(media="print", reduced_motion="no-preference")
+    page.goto(f"{server}/book/lab-a-log-and-a-lock-in-etcd.html")
+    opacities = page.locator("details.hide > summary ~ *").evaluate_all("""all => {
+      dispatchEvent(new Event("beforeprint"));
+      return all.map((one) => getComputedStyle(one).opacity);
+    }""")
+
+    assert set(opacities) == {"1"}
+
+
 def test_the_front_door_has_the_icon(page, server):
     html = page.request.get(f"{server}/").text()
     icon = re.search(r'<link rel="icon" href="([^"]+)"', html)[1]
