@@ -9,6 +9,8 @@ from dataclasses import dataclass, field
 
 from bs4 import BeautifulSoup, NavigableString, Tag
 
+# Unlike SELECT, a single word such as SyncRep identifies a symptom.
+WAIT_EVENT = re.compile(r"([A-Z][a-z]+){2,}")
 UNSAID = ", ".join(
     [
         # answers, reasons, hints and solutions
@@ -151,7 +153,8 @@ def _is_error_message(code: Tag) -> bool:
         return False
     beside = paragraph.find_next_sibling(), paragraph.find_previous_sibling()
     is_symptom = any(each and each.has_attr("data-symptom") for each in beside)
-    return is_symptom and " " in code.get_text()
+    text = code.get_text()
+    return is_symptom and (" " in text or bool(WAIT_EVENT.fullmatch(text)))
 
 
 def _begin(sections, anchor, title):

@@ -123,8 +123,8 @@ def test_a_badge_in_a_sentence_keeps_its_text():
 def test_only_messages_in_a_symptom_are_kept_as_error_messages():
     [section] = sections_of(
         "<section><h1>Hangs</h1><p><code>ERROR: lock timeout</code> on a "
-        "<code>SELECT</code></p><details data-symptom='hang'>"
+        "<code>SELECT</code> in <code>SyncRep</code></p><details data-symptom='hang'>"
         "<p><code>SET lock_timeout</code></p></details></section>"
     )
 
-    assert section[4:] == ["`ERROR: lock timeout`"]
+    assert section[4:] == ["`ERROR: lock timeout`", "`SyncRep`"]

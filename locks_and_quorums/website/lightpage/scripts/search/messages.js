@@ -15,7 +15,8 @@ export function quotesMessage(words, messages) {
   if (messages.length === 0) return false;
   const typed = stemmed(words);
   return messages
-    .flatMap((message) => message.split(SEPARATOR).map(lowerWords))
-    .filter((part) => part.length > 1)
+    .map((message) => message.split(SEPARATOR).map(lowerWords))
+    // A single word is only a prefix, unless it's the whole message.
+    .flatMap((parts) => parts.filter((part) => part.length > 1 || parts.length === 1))
     .some((part) => typed.includes(stemmed(part)) || (words.length > 2 && stemmed(part).includes(typed)));
 }
