@@ -21,7 +21,7 @@ FOLDER = ROOT / "tests/compat/saved_work"
 HAS_TEXT = """(text) => document.body.textContent.includes(text) ||
   [...document.querySelectorAll("input, textarea")].some((e) => e.value.includes(text))
 """
-WITH_EDITS = ["81100831", "3537d417", "0008988e"]
+WITH_EDITS = ["81100831", "3537d417", "0008988e", "8e7850e7"]
 needs_edits = pytest.mark.parametrize("dump", WITH_EDITS, indirect=True)
 
 
@@ -89,8 +89,9 @@ def test_an_edit_says_so_if_and_only_if_its_model_has_changed(
 ):
     """Each edited cell is given its released code, so only the others can differ."""
     saved = edits_in(dump)
-    # Quorums' model didn't change between these releases.
-    version = saved["book/quorums#run-it-model"].get("model", "81100831")
+    chapter = dump["links"][-1]["link"].partition(".html")[0]
+    # An edit from 81100831 has no version.
+    version = saved[f"{chapter}#run-it-model"].get("model", "81100831")
 
     def as_released(html):
         soup = BeautifulSoup(html, "html.parser")
@@ -103,11 +104,12 @@ def test_an_edit_says_so_if_and_only_if_its_model_has_changed(
     page.goto(f"{server}/search.html")
     page.evaluate(RESTORE, dump["localStorage"])
     rewrite_pages(page, as_released)
-    page.goto(f"{server}/book/quorums.html")
+    page.goto(f"{server}/{chapter}.html")
 
-    edits = [each["mine"] for each in saved.values() if each["page"] == "book/quorums"]
+    edits = [each["mine"] for each in saved.values() if each["page"] == chapter]
     assert page.locator(".run-own pre").all_text_contents() == edits
-    expect(page.locator(".run-outdated")).to_have_count(len(edits) * has_changed)
+    in_model = [cell for cell in saved if cell.startswith(f"{chapter}#")]
+    expect(page.locator(".run-outdated")).to_have_count(len(in_model) * has_changed)
 
     page.goto(f"{server}/{dump['links'][0]['link']}")
     page.evaluate("localStorage.clear()")
