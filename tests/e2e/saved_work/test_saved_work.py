@@ -198,6 +198,31 @@ def test_a_solved_exercise_stays_solved(page, samples):
 
 
 @NEEDS_RUNNER
+def test_code_that_an_earlier_grader_passed_keeps_its_credit_but_not_its_green(
+    page, samples
+):
+    page.goto(f"{samples}/{PAGE}")
+    cell, box = page.locator(EXERCISE), page.locator(f"{EXERCISE} .run-solved")
+    code = "%%task find-the-rule\nx = 1"
+    write(cell, code)
+    passed = {"attempts": [{"id": "x", "at": 1, "passed": True}], "solution": code}
+    key = "locks-and-quorums:v1:exercise:find-the-rule"
+    page.evaluate(RESTORE, {key: json.dumps(passed)})
+    page.reload()
+    expect(box).to_contain_text("Solved. Your code")
+    green = box.evaluate("(box) => getComputedStyle(box).borderLeftColor")
+
+    cell.locator(".run-go").click()
+    expect(box).to_contain_text("latest run didn't pass", timeout=60_000)
+    page.reload()
+
+    expect(box).to_contain_text("latest run didn't pass")
+    expect(box).not_to_have_css("border-left-color", green)
+    attempts = record(page, "exercise:find-the-rule")["attempts"]
+    assert [each["passed"] for each in attempts] == [True, False]
+
+
+@NEEDS_RUNNER
 def test_code_survives_a_removed_cell_a_new_starter_and_a_new_address(page, samples):
     page.goto(f"{samples}/{PAGE}")
     write(page.locator(EXERCISE), "mine = 1")
