@@ -23,7 +23,7 @@ function describeOffer({ records, raw }) {
  * @param {{retry: () => void, onAdopted: () => void}} actions
  */
 export function createFolderNote({ retry, onAdopted }) {
-  const banner = el("div.folder-note", { role: "status" });
+  const banner = el("div.folder-note", { ariaLive: "polite" });
   const offer = el("div.folder-note");
   let [failure, dismissed, isWaiting] = ["", "", false];
   /** @type {EarlierWork | null} */

@@ -54,7 +54,7 @@ class Notebook:
             self.widget.needs_migration = True
             self.prelude = self.widget._prelude()
         self.store = page.evaluate_handle(LOAD, self.prelude + STORE)
-        self.note = page.get_by_role("status")
+        self.note = page.locator(".folder-note[aria-live]")
 
     def start(self):
         script = self.page.evaluate_handle(LOAD, self.widget._esm)

@@ -468,6 +468,23 @@ def test_an_editor_with_the_focus_says_how_to_leave_it(page, samples):
     says(cell, "Failed with an error")
 
 
+def test_escape_and_then_tab_leaves_an_editor_after_any_pause(context, samples):
+    page = context.new_page()
+    page.clock.install()
+    page.goto(f"{samples}/{PAGE}")
+    cell = cell_of(page, COUNT)
+    cell.locator(".run-edit").click()
+    editor = cell.locator(".cm-content")
+    editor.press("ArrowDown")
+    code = editor.inner_text()
+
+    page.keyboard.press("Escape")
+    page.clock.fast_forward("10:00")
+    page.keyboard.press("Tab")
+
+    assert (editor.evaluate(FOCUS_IS), editor.inner_text()) == ("after", code)
+
+
 @pytest.mark.parametrize("selects", ["End", "Shift+End"])
 def test_the_keyboard_passes_an_editor_in_both_directions(page, samples, selects):
     page.goto(f"{samples}/{PAGE}")
