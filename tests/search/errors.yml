@@ -48,3 +48,7 @@
 "shop.models.Order.DoesNotExist: Order matching query does not exist.": [troubleshooting#a-user-can-t-see-their-own-write-or-a-job-can-t-find-its-row]
 "DoesNotExist": [troubleshooting#a-user-can-t-see-their-own-write-or-a-job-can-t-find-its-row]
 "sqlalchemy.exc.NoResultFound: No row was found when one was required": [troubleshooting#a-user-can-t-see-their-own-write-or-a-job-can-t-find-its-row]
+"ERROR:  canceling statement due to conflict with recovery\nDETAIL:  User query might have needed to see row versions that must be removed.": [troubleshooting#transactions-fail-to-serialize]
+"ERROR:  canceling statement due to conflict with recovery\nDETAIL:  User was holding a relation lock for too long.": [troubleshooting#transactions-fail-to-serialize]
+"Timed out trying to acquire a postgres advisory lock": [troubleshooting#every-query-hangs-during-a-migration]
+"Error: P1002 The database server was reached but timed out. Context: Timed out trying to acquire a postgres advisory lock (SELECT pg_advisory_lock(72707369)). Elapsed: 10000ms.": [troubleshooting#every-query-hangs-during-a-migration]
