@@ -82,11 +82,27 @@ def inline(name, start):
     return code
 
 
+def symptom(name):
+    """Return the paragraphs next to an entry's fold."""
+    before, after = PAGE.read_text("utf-8").split(f'data-symptom="{name}"')
+    return before.split("\n\n")[-2] + after.split("</details>")[1].split("\n\n")[1]
+
+
 def messages(name):
     """Return the error messages in the paragraphs next to an entry's fold."""
-    before, after = PAGE.read_text("utf-8").split(f'data-symptom="{name}"')
-    symptom = before.split("\n\n")[-2] + after.split("</details>")[1].split("\n\n")[1]
-    return [code for code in re.findall("`([^`]+)`", symptom) if " " in code]
+    return [code for code in re.findall("`([^`]+)`", symptom(name)) if " " in code]
+
+
+def wait_events():
+    """Return the entry to which the retry storm's check sends each wait event."""
+    reading = part("retry-storm", "Confirm", "If there's no pile")
+    routes = re.findall(r"(`.*?)\(#symptom-([\w-]+)\)", reading)
+    return {
+        event: entry
+        for words, entry in routes
+        for event in re.findall(r"`(\w+)`", words)
+        if event != "wait_event"
+    }
 
 
 def host_for(command):

@@ -2,7 +2,17 @@
 
 import re
 
-from runbook import actions, bash, confirm, inline, needs, psql, shown, stable
+from runbook import (
+    actions,
+    bash,
+    confirm,
+    inline,
+    needs,
+    psql,
+    shown,
+    stable,
+    wait_events,
+)
 from shops import MessyShop
 
 from locks_and_quorums.servers import pgbouncer, wait_until
@@ -35,7 +45,7 @@ def _is_uneven(shards):
 
 
 def _is_pile(queries):
-    elsewhere = ("SyncRep", "relation", "transactionid", "tuple")
+    elsewhere = wait_events()
     return any(
         int(row["count"]) >= 10 and row["wait_event"] not in elsewhere
         for row in rows(queries)

@@ -3,7 +3,15 @@
 import psycopg
 import pytest
 from on_call import act, diagnose, findings, finds, on_console, result_of, rows, run
-from runbook import actions, application_code, checks, confirm, inline, psql
+from runbook import (
+    actions,
+    application_code,
+    checks,
+    confirm,
+    inline,
+    psql,
+    wait_events,
+)
 
 from locks_and_quorums.servers import wait_until
 from locks_and_quorums.servers.incidents import console
@@ -128,6 +136,31 @@ def test_an_idle_holder_of_an_advisory_lock_is_ended_only_while_it_has_it(shop):
     holder.execute("COMMIT")
     assert act(shop, name, END_HOLDER, pid=pid, key=key) == "t"
     assert result_of(shop.session("deploy-2")).ntuples == 1
+
+
+@pytest.mark.weekly
+def test_a_pile_behind_an_advisory_lock_leads_to_its_holder(shop):
+    shop.grant_what_it_needs("retry-storm")
+    lock = "SELECT pg_advisory_xact_lock(42)"
+    shop.session("report").execute(f"BEGIN; {lock}")
+    requests = [f"web-{number}" for number in range(12)]
+    for request in requests:
+        shop.session(request, user=shop.application)  # more than the pooler admits
+        shop.block(request, f"{lock}; UPDATE accounts SET balance = balance + 1")
+
+    (pile,) = rows(confirm(shop, "retry-storm", user=shop.operator)[0])
+    assert (pile["wait_event"], pile["count"]) == ("advisory", "12")
+    assert wait_events()[pile["wait_event"]] == "lock-queue"
+    assert findings(shop) == {"lock-queue"}
+
+    shop.grant_what_it_needs("lock-queue")
+    (holder,) = (row for row in queue(shop) if row["blocked_by"] == "{}")
+    assert holder["state"] == "idle in transaction"
+    assert stop(shop, TERMINATE, holder) == "t"
+
+    balance = "SELECT balance FROM accounts WHERE id = 1"
+    wait_until(lambda: shop.db1.ask(balance) == 112, "all the requests to commit")
+    assert queue(shop) == []
 
 
 def test_an_advisory_lock_that_outlives_its_pooled_client_is_freed_safely(shop, pooler):

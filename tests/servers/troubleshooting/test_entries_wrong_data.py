@@ -1,9 +1,14 @@
 """The entries about wrong or duplicate data, and the stale cache."""
 
+import re
+import signal
+import subprocess
+import sys
+
 import psycopg
 import pytest
 from on_call import act, diagnose, findings, finds, rows, run
-from runbook import bash, checks, confirm, inline, part, psql
+from runbook import PAGE, actions, bash, checks, confirm, inline, part, psql
 from shops import TidyShop
 
 from locks_and_quorums.servers.incidents import console
@@ -112,6 +117,41 @@ def test_expired_lock(shop):
     assert shop.redis.get(key) == "worker-2"
     assert act(shop, "expired-lock", 1, LOCK=key, HOLDER="worker-2") == "(integer) 1"
     assert shop.redis.get(key) is None
+
+
+KILLED_JOB = """
+import os, signal, sys
+from redis import Redis
+
+with Redis.from_url(sys.argv[1]).lock("lock:invoices"):
+    os.kill(os.getpid(), signal.SIGKILL)
+"""
+
+
+@pytest.mark.weekly
+def test_a_late_job_runs_again_once_a_dead_runs_lock_is_freed(shop):
+    key = "lock:invoices"
+    next_run = shop.redis.lock(key, blocking=False)
+    job = [sys.executable, "-c", KILLED_JOB, shop.redis_url()]
+    assert subprocess.run(job, timeout=60, check=False).returncode == -signal.SIGKILL
+    assert not next_run.acquire()
+
+    route = r'If a job is late.*"([\w ]+)" under .*?#symptom-([\w-]+)'
+    label, name = re.search(route, PAGE.read_text("utf-8")).groups()
+    advice = part(name, label, "It could also be")
+    shop.grant_what_it_needs(name)
+    overlaps, lock = confirm(shop, name, user=shop.operator, port=shop.port_for(name))
+    value, _, ttl = lock.split()
+    assert (rows(overlaps), ttl) == ([], "-1")
+    assert ttl in re.findall(r"-\d+", advice)
+
+    (release,) = (code for _, code in actions(name) if code in advice)
+    noted = {"LOCK": key, "HOLDER": value.strip('"')}
+    assert bash(shop, release, **noted) == "(integer) 1"
+    assert next_run.acquire()
+    # Pasting it a second time must not let a third run in beside that one.
+    assert bash(shop, release, **noted) == "(integer) 0"
+    assert next_run.owned()
 
 
 def test_redelivery(shop):
