@@ -6,7 +6,7 @@ RECORD = """() => {
   const displayed = () =>
     new Set([...document.querySelectorAll(LIVE)].filter((e) => e.checkVisibility()));
   const words = (node) => node.ariaHidden ? "" :
-    node.childNodes.length ? [...node.childNodes].map(words).join("") : node.textContent;
+    node.data ?? [...node.childNodes].map(words).join("");
   let regions = displayed();
   window.heard = [];
   new MutationObserver((changes) => {

@@ -6,7 +6,6 @@ from playwright.sync_api import expect
 
 from locks_and_quorums.topics.raft.live import SIMULATION
 
-from ..answering import question
 from ..cells import PAGE
 from ..frames import READY, address_of
 from ..interviewing import NAME, press
@@ -39,7 +38,7 @@ def test_a_question_that_a_release_stored_is_spoken_and_can_be_reread(page, serv
     current, released = 'sc-verdict" aria-live="polite"', 'sc-verdict" role="status"'
     rewrite_pages(page, lambda html: html.replace(current, released))
     assert released in page.goto(f"{server}/book/quorums.html").text()
-    form, listener = question(page, "B2"), Listener(page)
+    form, listener = page.locator("form[data-question]:visible").last, Listener(page)
 
     form.locator("input").first.press("Space")
     form.get_by_role("button", name="Check").press("Enter")
@@ -168,6 +167,7 @@ def test_a_live_simulation_speaks_a_line_in_one_piece_and_a_servers_state(
         assert page.locator(".live-narration p").text_content() in listener.heard
 
         page.locator(".live-skip").press("Enter")
+        assert page.evaluate("runUntil('.raft-tools:not([hidden])')")
         page.locator("[data-tool=cut]").press("Enter")
         page.locator("button[data-node=n1]").press("Enter")
         assert page.evaluate("runUntil('[data-announcer]:not(:empty)')")
