@@ -9,8 +9,7 @@ from building import ROOT
 
 from locks_and_quorums.compat.aliases import PACKAGES
 
-LISTS = sorted(ROOT.glob("tests/compat/releases/modules-*.txt"))
-MODULES = list(dict.fromkeys(" ".join(f.read_text("utf-8") for f in LISTS).split()))
+MODULES = (ROOT / "tests/compat/releases/modules.txt").read_text("utf-8").split()
 INSTALL = (ROOT / "locks_and_quorums/locks_and_quorums.pth").read_text("utf-8")
 CHECK_ALIASES = """
 import importlib, importlib.util, sys

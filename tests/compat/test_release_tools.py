@@ -59,7 +59,7 @@ def test_a_new_module_is_internal_unless_something_names_it(tmp_path):
     internal = ["quiz/dot", "quiz/in_a_draft", "network/helpers", "plain"]
     files = {f"locks_and_quorums/{name}.py": "" for name in public + internal} | {
         "_toc.yml": "",
-        "tests/compat/releases/modules-v8.txt": "locks_and_quorums.quiz.old",
+        "tests/compat/releases/modules.txt": "locks_and_quorums.quiz.old",
         "docs/quiz.md": "In plain words, use `quiz.dotted.show` or `quiz/as_file.py`.",
         "book/draft-a.ipynb": "import locks_and_quorums.quiz.in_a_draft",
     }
@@ -76,6 +76,8 @@ def test_a_new_module_is_internal_unless_something_names_it(tmp_path):
 def test_a_release_is_recorded_once(tmp_path):
     (tmp_path / "book").mkdir()
     (tmp_path / "book/index.html").write_text('<article><section id="start">')
+    (tmp_path / "modules.txt").write_text("gone.since\nlocks_and_quorums.quiz\n")
+    (tmp_path / "names.txt").write_text("gone.since its-name\n")
     command = [sys.executable, ROOT / "tools/record_release.py", "v9"]
     command += ["--site", tmp_path, "--output", tmp_path]
 
@@ -90,10 +92,13 @@ def test_a_release_is_recorded_once(tmp_path):
     assert "template-chapter" not in record["notebooks"]
     assert "make serve" in record["commands"]
     assert "find-the-rule" in record["exercises"]
-    names = (tmp_path / "names-v9.txt").read_text().splitlines()
+    names = (tmp_path / "names.txt").read_text().splitlines()
     assert "locks_and_quorums.topics.distributed_locks.simulation lease-expiry" in names
-    modules = (tmp_path / "modules-v9.txt").read_text().splitlines()
+    modules = (tmp_path / "modules.txt").read_text().splitlines()
     assert {"locks_and_quorums.quiz", "locks_and_quorums.layout"} <= set(modules)
     assert "locks_and_quorums.edition.outdated" not in modules
+    assert "gone.since" in modules
+    assert "gone.since its-name" in names
+    assert modules == sorted(set(modules))
     assert again.returncode == 2
     assert "already exists" in again.stderr

@@ -11,14 +11,13 @@ from locks_and_quorums.discovery import files_by_name, import_file
 RECORDS = Path(__file__).parent / "releases"
 
 
-def lines(pattern):
-    texts = (path.read_text("utf-8") for path in sorted(RECORDS.glob(pattern)))
-    return sorted({line for text in texts for line in text.splitlines()})
+def lines(name):
+    return (RECORDS / name).read_text("utf-8").splitlines()
 
 
-# Each line has a module, and the NAME that it declared in that release.
-NAMES = [line.split() for line in lines("names-*.txt")]
-TASKS = [each for each in lines("modules-*.txt") if each.startswith("exercises.tasks.")]
+# Each line has a module, and the NAME that it declared in some release.
+NAMES = [line.split() for line in lines("names.txt")]
+TASKS = [each for each in lines("modules.txt") if each.startswith("exercises.tasks.")]
 
 
 @pytest.mark.parametrize(("module", "name"), NAMES)

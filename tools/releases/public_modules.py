@@ -24,7 +24,8 @@ def public_modules(root: Path, names: Iterable[str]) -> list[str]:
 
 
 def _recorded(root: Path) -> set[str]:
-    records = root.glob("tests/compat/releases/modules-*.txt")
+    # A checkout of an earlier release has one list for each release before it.
+    records = root.glob("tests/compat/releases/modules*.txt")
     return {name for path in records for name in path.read_text("utf-8").split()}
 
 
