@@ -10,7 +10,7 @@ from brute_force import assert_is_a_witness
 from locks_and_quorums.recordings.etcd_runs import enough_to_see
 from locks_and_quorums.simulator import CasRegister, check_history, check_linearizable
 from locks_and_quorums.simulator.judging.pasted import read_histories
-from locks_and_quorums.simulator.judging.reason import smallest_reason
+from locks_and_quorums.simulator.judging.reason import counterexample
 
 VENDORED = recorded_cases.vendored_cases()
 NEEDS_LOGS = pytest.mark.skipif(
@@ -78,7 +78,7 @@ def test_the_logs_of_etcd_can_be_pasted_and_show_what_the_chapter_counts():
         (history,) = read_histories(text).values()
         stuck = check_linearizable(history, CasRegister()).stuck
         assert (stuck is None) == expected
-        shown = smallest_reason(history, CasRegister(), stuck) if stuck else []
+        shown = counterexample(history, CasRegister(), stuck) if stuck else []
         enough.append(len(shown))
 
     assert enough == enough_to_see()
