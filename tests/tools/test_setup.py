@@ -110,7 +110,8 @@ def test_a_stub_that_does_not_start_is_no_browser(bare):
 PYTHON = """#!/bin/sh
 case "$*" in
 *"npm --version") test -f npm ;;
-*"pip install"*)
+*sys.prefix*) echo "$PWD/.venv" ;;
+*pip*install*)
     echo pip >>asked
     if test -f wheel; then touch npm; else echo "ERROR: not found" >&2; exit 1; fi ;;
 *"npm ci --prefix tools/runpage "*)
