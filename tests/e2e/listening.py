@@ -3,8 +3,8 @@
 # A live region is heard only if it was on the page, and displayed, before it changed.
 RECORD = """() => {
   const LIVE = "[aria-live=polite], [role=status], [role=alert]";
-  const displayed = () =>
-    new Set([...document.querySelectorAll(LIVE)].filter((e) => e.checkVisibility()));
+  const all = () => [...document.querySelectorAll(`${LIVE}, [aria-live=off]`)];
+  const displayed = () => new Set(all().filter((each) => each.checkVisibility()));
   const words = (node) => node.ariaHidden ? "" :
     node.data ?? [...node.childNodes].map(words).join("");
   let regions = displayed();
