@@ -101,30 +101,27 @@ questions:
     stem: >-
       Lock holders append to a document with a GET followed by a PUT. Each PUT carries a
       fencing token, and the server rejects tokens lower than the highest it has seen, but
-      acknowledged appends still go missing. Ann proposes rejecting an equal token too. Bob
-      would accept a PUT only if the version is unchanged since its GET. Cal would have
-      clients check their lease just before the PUT, and Dee would check and record the
-      token on each GET. Which proposals would each fix it alone?
+      acknowledged appends still go missing. Which changes would each fix that alone?
     hints:
       - Suppose the old holder's PUT arrives between the new holder's GET and PUT.
     options:
       - key: equal
-        text: Ann's
+        text: Reject a PUT whose token equals the highest one, too.
         why: >-
           An append is lost when the old holder writes first and the new one second, so the
           tokens are already strictly increasing.
         misconception: stricter-comparison-closes-the-gap
       - key: etag
         correct: true
-        text: Bob's
+        text: Reject a PUT if the version has changed since its GET.
         why: That's compare-and-set, which rejects any write based on a stale read.
       - key: look
-        text: Cal's
+        text: Have each client check its lease just before the PUT.
         why: The client can pause, or its request can be delayed, after the check.
         misconception: look-before-the-write
       - key: read
         correct: true
-        text: Dee's
+        text: Have each GET check and record the token, too.
         why: >-
           The new holder's GET then fences off the old holder, so what it read stays
           current.
