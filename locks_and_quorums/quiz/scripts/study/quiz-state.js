@@ -5,7 +5,7 @@ import { announceStoreChange, onStoreChange } from "../../../browser/scripts/sto
 import { readRecord, recordIds, recordQuestion, removeRecord, stamp, updateRecord } from "../../../browser/scripts/store.js";
 import { compareTimes, plausibleTime } from "./clock.js";
 import { asTimePasses } from "./days.js";
-import { isUnspent, lastTried, leastRecent } from "./schedule.js";
+import { isCase, isUnspent, lastTried, leastRecent, missedCases, triesOf } from "./schedule.js";
 import { byId } from "./ui.js";
 
 // In the order in which a topic asks them.
@@ -51,13 +51,24 @@ export function poolsFor(catalog, scope) {
  */
 const nextFromPapers = (pool) => Object.keys(PAPER_NAMES).flatMap((paper) => pool.filter((each) => each.paper === paper)).find(isUnspent);
 
+/**
+ * The cases in a pool that would clear a missed one. A pool can have another topic's questions
+ * too, and its own topic comes first.
+ * @type {(catalog: object, pool: object[]) => object[]}
+ */
+function casesToClear(catalog, pool) {
+  const topics = new Set([pool[0].quizTopic, ...pool.map(({ topic }) => topic)]);
+  const weak = [...topics].find((id) => missedCases(triesOf(catalog, { id })).length > 0);
+  return pool.filter((question) => question.topic === weak && isCase(question));
+}
+
 export function pickQuestions(catalog, { scope, level }) {
   // A report also shows the questions that went unanswered.
   const reported = new Map(savedQuizzes().reverse().flatMap(({ questions, started }) => questions.map(({ id }) => [id, plausibleTime(started)])));
   const seenAt = (question) => Math.max(lastTried(question), reported.get(question.id) ?? -1);
   const questions = poolsFor(catalog, scope).map((pool) => {
     const atLevel = pool.filter((question) => question.level === level);
-    return nextFromPapers(pool) ?? leastRecent(atLevel.length ? atLevel : pool, seenAt);
+    return nextFromPapers(pool) ?? leastRecent(casesToClear(catalog, pool), seenAt) ?? leastRecent(atLevel.length ? atLevel : pool, seenAt);
   });
   return { questions, repeats: questions.filter((question) => !isUnspent(question) && seenAt(question) >= 0).length };
 }
