@@ -152,9 +152,8 @@ def test_review_asks_every_other_case_before_it_repeats_a_missed_one():
 
 
 @pytest.mark.parametrize("level", ["basic", "mixed", "applied"])
-def test_a_perfect_later_quiz_clears_every_miss_that_was_studied(level):
+def test_a_perfect_later_quiz_clears_every_miss(level):
     code = """for (const scope of ["all", "all", "P"]) sit(false, "mixed", scope);
-      for (const { page } of catalog.topics) setPlanMark(`${page}:section`, true);
       print(weakTopics(catalog).length);
       for (const scope of ["all", "P"]) print(sit(true, input.level, scope));
       print(weakTopics(catalog));"""
