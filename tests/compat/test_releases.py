@@ -46,6 +46,7 @@ def distinct(kind):
 def test_every_release_is_recorded():
     released = {"2766407", "f022be3", "b8f4801", "86741edd", "fa9621c1", "348d8314"}
     released |= {"81100831", "3537d417", "0008988e", "74f872e2", "390f7f33", "8e7850e7"}
+    released |= {"da7c583c"}
 
     assert released <= set(RELEASES)
 

@@ -21,7 +21,7 @@ FOLDER = ROOT / "tests/compat/saved_work"
 HAS_TEXT = """(text) => document.body.textContent.includes(text) ||
   [...document.querySelectorAll("input, textarea")].some((e) => e.value.includes(text))
 """
-WITH_EDITS = ["81100831", "3537d417", "0008988e", "8e7850e7"]
+WITH_EDITS = ["81100831", "3537d417", "0008988e", "8e7850e7", "da7c583c"]
 needs_edits = pytest.mark.parametrize("dump", WITH_EDITS, indirect=True)
 
 
@@ -65,8 +65,11 @@ def student(request, open_context, server, dump):
 def test_everything_is_shown_and_nothing_changes(student, dump):
     page, records, edits = student.page, records_in(dump), edits_in(dump)
     listed = page.locator("[data-saved-code] pre")
-    expect(listed).to_have_count(len(edits))
-    assert set(listed.all_text_contents()) == {each["mine"] for each in edits.values()}
+    # Code that passed is listed beside a later edit of the same exercise.
+    passed = {each["solution"] for each in records.values() if each.get("solution")}
+    expected = passed | {each["mine"] for each in edits.values()}
+    expect(listed).to_have_count(len(expected))
+    assert set(listed.all_text_contents()) == expected
 
     for address, texts in dump["visible"].items():
         page.goto(f"{student.server}/{address}")
