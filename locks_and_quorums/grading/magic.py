@@ -1,7 +1,8 @@
 """The cell magic ``%%task``: what stands below it is judged."""
 
 from .apart import judge_apart
-from .source import normalize, normalize_magic
+from .source import normalize_magic
+from .starters import is_starter
 from .task import open_task
 from .verdict import Verdict
 
@@ -21,7 +22,6 @@ def task(line, cell):
     if not name:
         raise ValueError(USAGE)
     exercise = open_task(name)
-    is_starter = normalize(cell).strip() == exercise.starter.strip()
     # As on the site, the saved code includes the first line.
     code = f"%%task {name}\n{cell}".removesuffix("\n")
-    return Verdict(exercise, judge_apart(name, cell), is_starter, code)
+    return Verdict(exercise, judge_apart(name, cell), is_starter(exercise, cell), code)

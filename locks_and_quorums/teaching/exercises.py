@@ -10,8 +10,9 @@ from locks_and_quorums.discovery import files_by_name
 from locks_and_quorums.edition.course import Course
 from locks_and_quorums.edition.handout import select_pages
 from locks_and_quorums.edition.sections import slug
-from locks_and_quorums.grading import Task, open_task
+from locks_and_quorums.grading import open_task
 from locks_and_quorums.grading.source import normalize, normalize_magic
+from locks_and_quorums.grading.starters import is_starter
 from locks_and_quorums.layout import SOURCE
 
 # Also matches a line that was mistyped, commented out, or pushed down by other lines.
@@ -32,8 +33,8 @@ class Answer:
     @property
     def is_starter(self) -> bool:
         """Whether the student left the code as it was handed out."""
-        task: Task = _task(self.exercise)
-        return normalize(self.code).strip() in ("", task.starter.strip())
+        is_empty = not normalize(self.code).strip()
+        return is_empty or is_starter(_task(self.exercise), self.code)
 
 
 class Exercises:

@@ -19,6 +19,7 @@ from verdicts import judged
 
 from locks_and_quorums.catalog import opener_names
 from locks_and_quorums.grading import open_task
+from locks_and_quorums.grading.starters import digest, is_starter
 from locks_and_quorums.quiz import show
 
 RELEASES = {
@@ -104,6 +105,26 @@ def test_exercise_accepts_its_released_solution(release, name):
         assert CORRECTED[release, name] in result.text
     else:
         assert result.ok, result.text
+
+
+def test_no_released_starter_counts_as_an_attempt():
+    cells = {
+        cell
+        for record in RELEASES.values()
+        for notebook in record["notebooks"].values()
+        for cell in notebook
+        if cell.startswith("%%task ")
+    }
+    starters = [cell.removeprefix("%%task ").split("\n", 1) for cell in cells]
+
+    unlisted = {
+        name: digest(code)
+        for name, code in starters
+        if not is_starter(open_task(name), code)
+    }
+
+    assert starters
+    assert not unlisted, "add these to FORMER_STARTERS in grading/starters.py"
 
 
 def test_simulations():

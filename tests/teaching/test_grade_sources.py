@@ -1,6 +1,7 @@
 """`grade` finds an answer wherever it is, and believes only what it reruns."""
 
 import csv
+import json
 import os
 import re
 import shlex
@@ -87,6 +88,28 @@ def test_drafts_do_not_crowd_out_the_code_that_passed(tmp_path):
     write(tmp_path, {"ann/a.ipynb": notebook(*drafts[:6]), "ann/progress.json": saved})
 
     assert [row["status"] for row in grade(tmp_path)] == ["passed"]
+
+
+@pytest.mark.slow
+def test_an_earlier_starter_is_no_attempt_and_hides_no_work(tmp_path):
+    name, release = "buy-with-credit", ROOT / "tests/compat/releases/da7c583c.json"
+    record = json.loads(release.read_bytes())
+    cells = [cell for each in record["notebooks"].values() for cell in each]
+    (starter,) = (cell for cell in cells if cell.startswith(f"%%task {name}"))
+    draft = starter.replace("DEDUCT, product", "DEDUCT, item")
+    solution = f"%%task {name}\n{record['exercises'][name]['solution']}"
+    files = {f"{who}/a.ipynb": notebook(starter) for who in ("ann", "bob", "cal")}
+    for who, code in {"bob": draft, "cal": solution}.items():
+        saved = {"book": starter, "mine": code, "older": []}
+        files[f"{who}/progress.json"] = progress(("code", f"exercise:{name}", saved))
+    write(tmp_path, files)
+
+    ann, bob, cal = grade(tmp_path)
+
+    assert ann["status"] == "not attempted"
+    assert (bob["status"], bob["notebook"]) == ("failed", "progress.json")
+    assert "NameError" in bob["message"]
+    assert (cal["status"], "versions" in cal["notes"]) == ("passed", False)
 
 
 @pytest.mark.slow
