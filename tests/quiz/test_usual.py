@@ -190,6 +190,12 @@ def test_the_box_holds_all_that_is_to_be_said():
     assert "<h3>" not in html, "one question needs no name of its own"
 
 
+def test_the_sites_box_does_not_call_a_right_answer_a_trap():
+    html = render_box([OWN.find_usual("A2")], OWN, brief=True)
+
+    assert re.findall("<dt>(.*?)</dt>", html)[-2:] == ["Common answer", "What to know"]
+
+
 def test_a_box_for_two_questions_names_both():
     html = interview("A3", "A4")._repr_html_()
 
