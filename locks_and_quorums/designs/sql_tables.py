@@ -74,6 +74,9 @@ def _parse(text: str, kind: str) -> Any:
         if kind in TIMES:  # PostgreSQL reads many more forms, such as 'infinity'
             advice = "Write a time as '2025-01-31 12:00', or use NULL for none."
             raise Rejected(not_modeled(f"the time {text!r}", advice)) from None
+        if kind == "bigint" and "/" in text:  # log positions are modeled as numbers
+            advice = f"If it's a log position, write `{text!r}::pg_lsn`."
+            raise Rejected(not_modeled(f"{text!r} without a cast", advice)) from None
         raise Rejected(f"{text!r} can't be read as a `{kind}`.") from None
     if not text or DURATION.sub("", text.lower()):
         advice = "Intervals such as '30 seconds' are, from milliseconds to weeks."

@@ -66,7 +66,8 @@ def strategies() -> Panels:
         ),
         placed(
             [shard_of(n, SHARDS) for n in CUSTOMERS],
-            "Hash: hash(ID) % 3 scatters neighbors, including the newest.",
+            "Hash: a hash function scrambles each ID into a number, the same every "
+            "time. That number % 3 scatters neighbors, including the newest.",
         ),
         _directory(),
     )
