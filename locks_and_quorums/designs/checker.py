@@ -12,6 +12,7 @@ from typing import NamedTuple
 
 from locks_and_quorums.simulator.search.unknown import is_known
 
+from .attempts import Attempt
 from .design import Design
 from .errors import is_not_modeled
 from .explanation import deadlock, explain
@@ -84,6 +85,13 @@ def _report(found: "Found", search: "_Search", states: int) -> Result:
         message = deadlock(events) + violation.message
         violation = violation._replace(message=message)
     return Result(design, False, states, *violation, tuple(events), world, shown=shown)
+
+
+def _mistake(attempt: Attempt, line: int, text: str) -> "Violation":
+    place = f"Line {line}"
+    if attempt.is_supplied:
+        place = f"In the course's own `{attempt.request.handler.__name__}`"
+    return Violation("mistake", "", f"{place}: {text}", line)
 
 
 def _unreadable_line(events: list[Event]) -> int | None:
@@ -163,9 +171,8 @@ class _Search:
         calls: Counter[object] = Counter()
         for event in (events := self._path(at)):
             calls[event.attempt] = calls[event.attempt] + 1 if event.store else 0
-            if event.point and calls[event.attempt] > MAX_CALLS:
-                line = event.point.line
-                violation = Violation("mistake", "", f"Line {line}: {LOOPING}", line)
+            if event.attempt and event.point and calls[event.attempt] > MAX_CALLS:
+                violation = _mistake(event.attempt, event.point.line, LOOPING)
                 return violation, events, self.states[at]
         return None
 
@@ -174,7 +181,7 @@ class _Search:
             return None
         line, design = event.point.line, self.system.design
         if event.kind == "mistake":
-            return Violation("mistake", "", f"Line {line}: {event.point.mistake}", line)
+            return _mistake(event.attempt, line, event.point.mistake)
         name = event.attempt.request.handler.__name__
         if after.spent and after.spent > design.latency_ms[name]:
             message = (
@@ -245,10 +252,10 @@ class _Search:
             if last and last[-1].attempt
             else state.running[0][0]
         )
-        name = self.system.attempts[number].request.handler.__name__
-        line = dict(state.running)[number].line
+        attempt, line = self.system.attempts[number], dict(state.running)[number].line
+        name, place = attempt.request.handler.__name__, attempt.place(line)
         during = f" while `{state.down}` is unreachable" if state.down else ""
-        message = f"`{name}` never finishes{during}: it loops or waits at line {line}."
+        message = f"`{name}` never finishes{during}: it loops or waits at {place}."
         kind = "available" if state.down else "stuck"
         return Violation(kind, name, message, line), events, state
 

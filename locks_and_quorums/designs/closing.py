@@ -1,11 +1,15 @@
 """Discard a handler that is suspended at a call, even if it resists being closed."""
 
 import atexit
-from contextlib import suppress
-from inspect import iscoroutine
+import gc
+import sys
+from collections.abc import Iterator
+from contextlib import contextmanager, suppress
+from inspect import isasyncgen, iscoroutine
 from typing import Any
 
 from .errors import Rejected
+from .fingerprints import GENERATOR_STEPS
 from .tracing import Trace
 
 MAX_CLEANUP_CALLS = 100
@@ -13,16 +17,35 @@ MAX_CLEANUP_CALLS = 100
 _UNCLOSABLE: list[Any] = []
 
 
-def close(coroutine: Any) -> None:
-    """Unwind a handler, dropping the calls that its `finally` blocks make."""
-    if not _unwound(coroutine):
-        _UNCLOSABLE.append(coroutine)
+@contextmanager
+def discarding(coroutine: Any) -> Iterator[None]:
+    """Unwind a handler after this block, dropping the calls that its cleanup makes."""
+    hooks = sys.get_asyncgen_hooks()
+    sys.set_asyncgen_hooks(firstiter=None, finalizer=_abandon)
+    try:
+        yield
+    finally:
+        sys.set_asyncgen_hooks(*hooks)
+        if not _unwound(coroutine):
+            _UNCLOSABLE.append(coroutine)
+
+
+def _abandon(generator: Any) -> None:
+    """Skip an asynchronous generator's cleanup, at whose `await` Python complains."""
+
+
+def _helper(coroutine: Any) -> Any:
+    """Return what a coroutine awaits, looking through asynchronous generators."""
+    awaited = coroutine.cr_await
+    while type(awaited).__name__ in GENERATOR_STEPS:
+        awaited = next(filter(isasyncgen, gc.get_referents(awaited))).ag_await
+    return awaited
 
 
 def _unwound(coroutine: Any) -> bool:
     for _ in range(MAX_CLEANUP_CALLS):
         # Closing the caller first would leave a helper that resists to the collector.
-        helper = coroutine.cr_await
+        helper = _helper(coroutine)
         if iscoroutine(helper) and not _unwound(helper):
             return False
         with suppress(Exception, Rejected), Trace().following():

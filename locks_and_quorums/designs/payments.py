@@ -164,7 +164,11 @@ class Payments(Store):
         self, state: Charges, connection: int, heir: int, op: Op
     ) -> Charges | None:
         """Let any call but a read arrive late."""
-        return None if op.method == "retrieve" else state
+        return None if self.only_reads(op) else state
+
+    def only_reads(self, op: Op) -> bool:
+        """Say whether it only asks for a payment's status."""
+        return op.method == "retrieve"
 
     def changes(self, state: Charges) -> Iterator[Change]:
         """Settle a pending charge, and send its webhook."""

@@ -136,6 +136,10 @@ class Redis(Store):
             spoiled=frozenset(moved.get(who, who) for who in state.spoiled),
         )
 
+    def only_reads(self, op: Op) -> bool:
+        """Say whether it is a single command that reads."""
+        return op.method in READS
+
     def resends(self, state: State, connection: int, op: Op) -> bool:
         """Say whether it is a write that redis-py resends, which WATCH rules out."""
         watching = any(who == connection for who, _ in state.watches)

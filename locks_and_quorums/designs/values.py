@@ -71,7 +71,7 @@ def freeze(value: Any) -> Any:
         return Frozen(kind, value)
     if kind is dict:
         return Frozen(dict, tuple(map(freeze, value.items())))
-    if kind in (list, tuple):
+    if kind in (list, tuple) or _is_named_tuple(kind):
         return Frozen(kind, tuple(map(freeze, value)))
     if kind in (set, frozenset):
         return Frozen(kind, tuple(map(freeze, sorted(value, key=repr))))
@@ -85,7 +85,12 @@ def thaw(value: Any) -> Any:
         return value
     if value.kind in NUMBERS:
         return value.items
-    return value.kind(map(thaw, value.items))
+    build = getattr(value.kind, "_make", value.kind)
+    return build(map(thaw, value.items))
+
+
+def _is_named_tuple(kind: type) -> bool:
+    return issubclass(kind, tuple) and hasattr(kind, "_make")
 
 
 def show(value: Any) -> str:

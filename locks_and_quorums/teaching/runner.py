@@ -72,7 +72,9 @@ class Runner:
                 start_new_session=True,
             )
             if not self._finishes(process):
-                return Status.TIMED_OUT, f"Still running after {self.seconds} s."
+                return Status.TIMED_OUT, (
+                    f"Still running after {self.seconds} s, perhaps in an endless loop."
+                )
             result.seek(0)
             try:
                 passed, message = json.load(result)

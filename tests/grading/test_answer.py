@@ -111,6 +111,7 @@ def test_in_a_process_of_its_own_it_reaches_nothing(source, said, capfd):
     assert judged.text.startswith(said)
     assert not judged.ok
     assert judged.is_unchecked == bool(deadline)
+    assert ("loop that never ends" in judged.text) == bool(deadline)
     assert capfd.readouterr() == ("", "")
 
 

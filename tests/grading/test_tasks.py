@@ -11,6 +11,8 @@ import pytest
 from building import ROOT
 from verdicts import judged
 
+from locks_and_quorums.designs.reconnecting import NEW_CONNECTION
+from locks_and_quorums.designs.system import BUILT_IN_ERRORS
 from locks_and_quorums.grading import lint, open_task
 from locks_and_quorums.grading.answer import AnswerError
 from locks_and_quorums.grading.task import task_names
@@ -65,6 +67,8 @@ def test_the_solution_passes_and_the_starter_fails(name):
     right, wrong = judged(name, task.solution), judged(name, task.starter)
 
     assert right.ok, right.text
+    assert NEW_CONNECTION not in right.text
+    assert BUILT_IN_ERRORS not in right.text
     assert not wrong.ok
 
 

@@ -156,7 +156,8 @@ def test_an_endless_answer_times_out(tmp_path):
 
     (row,) = grade(tmp_path, "--timeout", "1")
 
-    assert (row["status"], row["message"]) == ("timed out", "Still running after 1 s.")
+    assert row["status"] == "timed out"
+    assert "after 1 s, perhaps in an endless loop" in row["message"]
 
 
 @pytest.mark.slow
