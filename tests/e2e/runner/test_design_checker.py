@@ -7,6 +7,13 @@ from locks_and_quorums.grading import open_task
 
 pytestmark = NEEDS_RUNNER
 START = 60_000  # milliseconds that Python may take to start, on a busy machine
+RECORD_CHANGES = """(status) => {
+  window.changes = [];
+  new MutationObserver((records) => changes.push({
+    text: status.textContent,
+    isSpoken: records.some(({ target }) => !target.closest("[aria-hidden=true]")),
+  })).observe(status, { childList: true, subtree: true });
+}"""
 
 
 def test_a_design_fails_with_a_diagram_and_passes_once_repaired(open_context, server):
@@ -96,3 +103,25 @@ def test_a_folded_exercise_opens_from_its_link_and_keeps_its_code(open_context, 
     page.reload()
     expect(cell.locator(".run-solved")).to_be_visible()
     expect(cell.locator(".run-own pre")).to_contain_text("zadd")
+
+
+def test_a_verdict_counts_its_scenarios_for_the_eye_only(open_context, server):
+    page = open_context().new_page()
+    page.goto(f"{server}/book/atomic-updates.html")
+    cell = page.locator('[data-cell="exercise:buy-with-credit"]')
+    cell.locator(".run-edit").click()
+    cell.locator(".cm-content").press("Control+a")
+    page.keyboard.insert_text(open_task("buy-with-credit").solution)
+    status = cell.locator(".run-status")
+    status.evaluate(RECORD_CHANGES)
+
+    cell.locator(".run-go").click()
+
+    verdict = cell.locator(".run-yours .ex-task")
+    expect(verdict).to_have_attribute("data-passed", "true", timeout=START)
+    changes = [each for each in page.evaluate("changes") if "scenario" in each["text"]]
+    assert [each["text"] for each in changes[1:]] == [
+        f"Running… Checking scenario {number} of 6." for number in range(2, 7)
+    ]
+    assert not any(each["isSpoken"] for each in changes[1:])
+    expect(status).not_to_contain_text("Checking")

@@ -27,6 +27,8 @@ new MutationObserver(() => {{
 }}).observe(status, {{ childList: true }});
 cell.querySelector(".run-go").click();"""
 HAS_FOCUS = f"{CELL} return cell.contains(document.activeElement)"
+LAST_LINE_NUMBER = f"""{CELL}
+return cell.querySelector(".cm-lineNumbers > :last-child").textContent"""
 SAME = "Done. The output matches the original."
 WRONG = """%%task find-the-rule
 def broken(shop):
@@ -120,6 +122,16 @@ def test_a_task_whose_first_line_was_lost_is_judged_all_the_same(cells):
     cells.run(TASK)
 
     assert cells.yours(TASK).strip().startswith("Correct.")
+
+
+@pytest.mark.elsewhere
+@pytest.mark.parametrize("first", ["%%task find-the-rule\n", ""])
+def test_a_verdict_cites_the_line_that_the_editor_shows(cells, first):
+    cells.take(TASK, f"{first}def broken(shop):\n    return missing")
+    cells.run(TASK)
+
+    assert "Line 3 raises NameError" in cells.yours(TASK)
+    assert cells.reader.run(LAST_LINE_NUMBER, TASK) == "3"
 
 
 @pytest.mark.elsewhere
