@@ -92,7 +92,7 @@ async function upgrade() {
   if (legacyKeys().length) {
     const migration = await loadMigration();
     if (migration) migration.migrate();
-    else setNotice("migration", paragraph("Your work from an earlier edition is safe, but it couldn’t be loaded. Check your connection and reload."));
+    else setNotice("migration", paragraph("Your work from an earlier edition is safe, but it couldn’t be loaded. Reload the page once you’re online."));
   }
   // An exercise takes its code along when it moves to another page.
   for (const record of allCode())

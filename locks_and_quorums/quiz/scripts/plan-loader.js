@@ -5,7 +5,7 @@
 import { hasPlan } from "../../browser/scripts/has-plan.js";
 import { placeAtEnd } from "./plan-place.js";
 
-const FAILED = " Your plan didn’t load. Check your connection, or reload the page.";
+const FAILED = " Your plan didn’t load. If you’re offline, keep this page open and try again later. Otherwise, reload the page.";
 
 /** @type {(address: URL) => Promise<(place?: Element) => void>} */
 function loadPlanner(address) {

@@ -32,8 +32,8 @@ def draw_tool(course: Course, tool: str, places: Places) -> str:
     anchors = "".join(f'<span id="practice-{id}"></span>' for id in topics)
     return (
         f'<div class="st-app" data-study="{tool}">{anchors}'
-        '<p class="st-loading">Loading… If this message stays, check your connection '
-        "and reload. Your saved work isn’t affected.</p>"
+        '<p class="st-loading">Loading… If this message stays, reload the page once '
+        "you’re online. Your saved work isn’t affected.</p>"
         "<noscript><p>This page needs JavaScript. Without it, you can still read the "
         "questions and their answers in each chapter.</p></noscript>"
         f"{data_script(data)}</div>"

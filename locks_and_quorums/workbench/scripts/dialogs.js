@@ -23,7 +23,7 @@ export function showCounterexample({ name, title }, { number, needs }) {
     place.replaceChildren(make("p", { className: "wb-section", role: "status" }, "Loading the counterexample…"));
     const drawings = await host.loadDrawings(name);
     if (!drawings) {
-      const message = make("p", { role: "alert" }, "The counterexample didn’t load. Check your connection, or reload the page if the course has been updated.");
+      const message = make("p", { role: "alert" }, "The counterexample didn’t load. If you’re offline, keep this page open and try again later. Otherwise, reload the page.");
       place.replaceChildren(box("wb-section", message, button("Try again", load)));
       return;
     }

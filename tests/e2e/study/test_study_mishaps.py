@@ -188,7 +188,7 @@ def test_a_correction_from_an_earlier_release_keeps_its_date(student):
 
 @pytest.mark.parametrize("name", ["quiz", "progress", "review", "interview-practice"])
 def test_a_tool_whose_script_does_not_arrive_says_so(student, name):
-    note = student.open(name).page.get_by_text("check your connection")
+    note = student.open(name).page.get_by_text("once you’re online")
     expect(note).to_have_count(0)
     student.page.route("**/study.js*", lambda route: route.abort())
     student.open(name)

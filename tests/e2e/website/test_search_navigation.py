@@ -37,9 +37,10 @@ def test_the_shortcut_follows_the_keyboard_layout(page, server, key, code, opens
     expect(page.locator("#pst-search-dialog")).to_be_visible(visible=opens)
 
 
-def test_a_search_whose_script_does_not_arrive_says_so(context, page, server):
-    page.route("**/search.js*", lambda route: route.abort())
+@pytest.mark.parametrize("script", ["search.js", "sections.js"])
+def test_a_search_whose_script_does_not_arrive_says_so(context, page, server, script):
+    page.route(f"**/{script}*", lambda route: route.abort())
     page.goto(f"{server}/search.html?q=lock")
 
-    expect(page.locator("#search-summary")).to_contain_text("Check your connection")
+    expect(page.locator("#search-summary")).to_contain_text("once you’re online")
     context.complaints.clear()  # about the failed request

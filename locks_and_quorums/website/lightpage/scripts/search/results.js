@@ -77,7 +77,7 @@ function load() {
   const script = document.createElement("script");
   script.src = results.dataset.sections;
   script.addEventListener("error", () => {
-    summary.textContent = "Couldn't load the search index. Check your connection and reload the page.";
+    summary.textContent = "Couldn’t load the search index. Search again once you’re online.";
   });
   document.head.append(script);
 }
