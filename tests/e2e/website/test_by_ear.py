@@ -55,6 +55,33 @@ def test_an_import_says_whether_it_worked(student):
         student.page.locator("[type=file]").set_input_files(ROOT / name)
         expect(student.page.locator(".st-result:focus")).to_contain_text(result)
         assert result in listener.focused
+        listener.hears(result)  # after a file chooser, Orca ignores a move of the focus
+
+
+@weekly
+def test_a_slider_speaks_its_charts_new_finding(page, server):
+    page.goto(f"{server}/book/distributed-locks.html")
+    figure = page.locator("[data-knobs]").first
+    finding = figure.locator(".chart-caption:visible")
+    before, listener = finding.inner_text(), Listener(page)
+
+    figure.get_by_role("slider").first.press("End")
+
+    expect(finding).not_to_have_text(before)
+    listener.hears(finding.inner_text())
+
+
+@weekly
+@pytest.mark.parametrize("address", ["book/quiz.html", "book/raft.html", "search.html"])
+def test_the_skip_link_passes_the_toolbar(page, server, address):
+    page.goto(f"{server}/{address}")
+
+    page.get_by_role("link", name="Skip to main content").press("Enter")
+    expect(page.locator("#main-content:target h1")).to_be_in_viewport(ratio=1)
+    page.keyboard.press("Tab")
+
+    expect(page.locator("#main-content :focus")).to_have_count(1)
+    expect(page.locator("#main-content .bd-header-article")).to_have_count(0)
 
 
 def test_an_exam_says_once_that_its_last_minute_has_begun(student):
