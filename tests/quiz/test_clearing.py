@@ -103,6 +103,25 @@ def test_checking_an_answer_that_is_still_showing_clears_nothing(events, is_weak
     assert run(code, events=events) == [is_weak]
 
 
+@pytest.mark.parametrize("source", ["review", "quiz"])
+def test_an_answer_copied_into_the_chapter_clears_nothing_but_blocks_nothing(source):
+    code = """const copied = question("C4s");
+      const others = catalog.questions.filter((each) =>
+        each.topic === "C4" && each !== copied && each.level === "applied");
+      const inReviewNext = () => questionToReview(catalog, { id: "C4" });
+      for (const next of [() => others[0], inReviewNext, () => copied]) {
+        localStorage.clear();
+        answer(copied, false, { source: input.source });
+        now += 3 * 60_000;
+        answer(copied, true);
+        const afterCopying = isWeak("C4");
+        now += DAY;
+        answer(next(), true, next() === others[0] ? {} : inReview);
+        print([afterCopying, isWeak("C4")]);
+      }"""
+    assert run(code, source=source) == [[True, False]] * 3
+
+
 def test_a_recall_question_finishes_the_section_and_leaves_the_case_to_review():
     assert run("""
       const section = () => currentPlan(catalog).situation.pages
