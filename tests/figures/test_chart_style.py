@@ -3,7 +3,7 @@
 import pytest
 from IPython.core.interactiveshell import InteractiveShell
 from ipywidgets import IntSlider
-from matplotlib import rc_context, rcParams
+from matplotlib import colormaps, cycler, rc_context, rcParams
 from traitlets.config import Config
 
 from locks_and_quorums.figures.charts import Chart, VectorChart, new_axes
@@ -29,6 +29,15 @@ def test_a_personal_style_neither_changes_a_chart_nor_is_changed_by_it():
         assert has_own_style()
         Chart(first, "Saved again")
         assert has_own_style()
+
+
+@pytest.mark.parametrize("count", range(1, 11))
+def test_a_personal_cycle_of_numpy_colors_is_kept(count):
+    cycle = cycler(color=colormaps["viridis"](range(count)))
+    with rc_context({"axes.prop_cycle": cycle}):
+        own = rcParams["axes.prop_cycle"]
+        drawn(new_axes())
+        assert repr(rcParams["axes.prop_cycle"]) == repr(own)
 
 
 def test_interactive_mode_that_began_during_a_chart_stays_on():
