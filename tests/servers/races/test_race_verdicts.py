@@ -27,6 +27,8 @@ from racing import (  # noqa: F401
     race,
     stock,
 )
+from redis.backoff import NoBackoff
+from redis.retry import Retry
 
 from locks_and_quorums.races import Race, search
 from locks_and_quorums.servers import MissingServer
@@ -276,6 +278,24 @@ def test_a_caller_that_waits_for_a_lock_in_the_app(race, db, each):
 
     assert_inconclusive(result, "Bob made no progress", "in-process lock", ".py line")
     assert_still_usable(race, db, each)
+
+
+@pytest.mark.parametrize("retries", [0, 1])
+def test_a_stuck_caller_is_named_when_a_driver_times_out_first(race, cache, retries):
+    mutex, address = threading.Lock(), cache.connection_pool.connection_kwargs
+    retry = Retry(NoBackoff(), retries)
+    client = redis.Redis(
+        address["host"], address["port"], socket_timeout=2, retry=retry
+    )
+
+    def count():
+        with mutex:
+            return client.incr("n")
+
+    with client:
+        result = race.check(both(count), always, timeout=30)
+
+    assert_inconclusive(result, "Bob made no progress", "in-process lock", ".py line")
 
 
 def test_a_statement_that_never_ends(race, db, each):
