@@ -50,6 +50,20 @@ def test_what_was_begun_ends_too():
     assert ended == [True]
 
 
+@pytest.mark.parametrize("rest", [0, 5], ids=["as it ends", "while it waits"])
+def test_an_error_that_asyncio_would_log_is_raised(rest, capsys):
+    async def work():
+        asyncio.get_running_loop().call_soon(lambda: 1 / 0)
+        if rest:
+            await asyncio.sleep(rest)
+            print("went on")
+
+    with pytest.raises(ZeroDivisionError):
+        run_patiently(work())
+
+    assert not capsys.readouterr().out
+
+
 INTERRUPTED = """
 import asyncio, threading
 from locks_and_quorums.servers import run_patiently
