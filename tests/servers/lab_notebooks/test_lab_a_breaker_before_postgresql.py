@@ -2,7 +2,7 @@
 
 import psycopg
 import pytest
-from task_of_a_lab import definitions_of
+from task_of_a_lab import definitions_of, source_of
 
 WELL = ("duplicate key", "missing table", "division by zero")
 ILL = ("statement timeout", "refused connection")
@@ -93,3 +93,17 @@ def test_who_knows_only_the_errors_that_are_shown_is_told_another(said, answer):
 
     assert shown == states(closed=WELL)
     assert told.startswith("Not yet. Those five are right, but ")
+
+
+@pytest.mark.parametrize(
+    ("work", "sent"),
+    [('timed_query(connection, "SELECT 1", 1)', 10), ("raise CircuitBreakerError", 0)],
+    ids=["timed out", "rejected"],
+)
+def test_a_failed_call_counts_as_sent_if_its_query_was(lab, capsys, work, sent):
+    experiment = source_of("lab-a-breaker-before-postgresql", "frozen-database")
+
+    exec(experiment.replace('connection.execute("SELECT 1")', work), lab)
+
+    report = f"Queries sent: {sent} of 10\nCalls finished: 10 of 10\n"
+    assert report in capsys.readouterr().out
