@@ -74,6 +74,16 @@ def test_nothing_is_sold_on_a_dead_leader(lab, capsys):
     assert len(stopped.value._render_traceback_()) == 1
 
 
+def test_an_order_that_fails_is_not_reported_as_acknowledged(lab, capsys):
+    lab["pg"].reset(lab["SHOP"], "ALTER TABLE orders ADD CHECK (id < 2)")
+
+    lab["fail_over"]()
+
+    printed = capsys.readouterr().out
+    assert "ERROR 23514" in printed
+    assert "acknowledged" not in printed
+
+
 @contextmanager
 def waiting_for_the_follower(lab, unreplicated, action, *setup):
     """Leave a commit on the leader alone, and yield while `action` waits for it."""
