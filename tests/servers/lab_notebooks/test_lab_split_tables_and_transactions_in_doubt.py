@@ -75,10 +75,25 @@ def test_a_word_that_ends_nothing_is_named_and_the_next_check_begins_anew(lab, c
     assert len(said(lab, capsys, RIGHT["follow who has committed"])) == 8
 
 
+def test_every_session_has_the_lock_timeout(lab):
+    lab["reset"]()
+    lab["prepare_order"](1)
+    lab["depot"].restart()
+    lab["shop_pg"].reset("CREATE TABLE orders (id int, who text)")
+
+    for server in (lab["shop"], lab["depot"]):
+        assert server.ask("SHOW lock_timeout") == "300ms"
+        with server.connect() as session:
+            assert session.execute("SHOW lock_timeout").fetchone() == ("300ms",)
+    with pytest.raises(psycopg.errors.LockNotAvailable):
+        lab["prepare_order"](2)
+
+
 def read_with_a_lock(depot, level):
     """Return what is left of item 1, or the error that a locked read ends with."""
     with depot.connect() as session:
         session.execute(f"SET TRANSACTION ISOLATION LEVEL {level}")
+        session.execute("SET lock_timeout = 0")
         try:
             query = "SELECT qty FROM items WHERE id = 1 FOR SHARE"
             return session.execute(query).fetchone()[0]
