@@ -1,5 +1,7 @@
 """A program that follows a setting is judged by the changes that it hears of."""
 
+import re
+
 import pytest
 from task_of_a_lab import definitions_of
 
@@ -147,3 +149,23 @@ def test_the_decoded_log_agrees_with_the_servers_status(lab):
     assert list(log) == list(range(1, len(log) + 1))
     assert log[int(status["raftIndex"])] == (int(status["raftTerm"]), command)
     assert [log[index].command for index in (3, 4)] == ["other", "no-op"]
+
+
+def test_the_printed_log_has_every_write_and_none_of_the_labs_own(lab, capsys):
+    etcd, etcdctl = lab["etcd"], lab["etcdctl"]
+    etcd.reset()
+    etcdctl("n1", "txn", "\nput price 90")
+    etcd.catch_up()
+    for command in ("put price 80", "del price", "del a --prefix", "del a --from-key"):
+        etcdctl("n1", command)
+    capsys.readouterr()
+
+    lab["print_log"](1)
+
+    assert re.findall("term: (.*)", capsys.readouterr().out) == [
+        "txn",
+        "put price 80",
+        "del price",
+        "del a b",
+        r"del a \0",
+    ]
