@@ -140,3 +140,13 @@ def test_a_client_that_does_not_end_with_its_price_set_is_refused(
     said, set_price, problem
 ):
     assert said(set_price).endswith(f"Not yet. {problem}\n")
+
+
+def test_a_cut_restores_the_links_of_a_partition(lab):
+    etcd = lab["etcd"]
+    etcd.reset()
+    etcd.partition({1, 2, 3}, {4, 5})
+
+    etcd.cut((1, 2))
+
+    assert lab["etcdctl"].transcript("n5", "put price 70").endswith("\nOK")
