@@ -54,6 +54,12 @@ def test_two_orders_of_one_number_that_are_deleted_on_both_sides_are_gone():
     assert table.split() == ["7", "|", "Ann"] * 2 + ["8", "|", "Bob"] * 2
 
 
+def test_a_long_row_stays_apart_from_the_other_column(lab, capsys):
+    lab["side_by_side"]("SELECT repeat('x', 18)")
+
+    assert capsys.readouterr().out.splitlines()[-1].split() == 2 * [18 * "x"]
+
+
 def test_a_reset_ends_a_stall_behind_a_cut_link(lab, capsys):
     europe, america = lab["leaders"]
     lab["reset"]()
