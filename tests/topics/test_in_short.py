@@ -7,6 +7,9 @@ import pytest
 from building import ROOT
 from chapter_models import CHAPTERS
 
+# A draft has its own title and the template's box.
+TOC = (ROOT / "_toc.yml").read_text("utf-8").split()
+PUBLISHED = [chapter for chapter in CHAPTERS if f"book/{chapter}" in TOC]
 # What the box has to name, where that isn't the title's own words.
 INSTEAD = {
     "cap-theorem": ["consistency", "availability", "partition"],
@@ -26,7 +29,7 @@ def plain(text):
     return " ".join(text.lower().replace("*", "").split())
 
 
-@pytest.mark.parametrize("chapter", CHAPTERS)
+@pytest.mark.parametrize("chapter", PUBLISHED)
 def test_the_box_names_the_terms_in_the_title(chapter):
     cells = nbformat.read(ROOT / f"book/{chapter}.ipynb", 4).cells
     prose = "\n".join(each.source for each in cells if each.cell_type == "markdown")
