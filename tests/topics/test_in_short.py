@@ -4,12 +4,12 @@ import re
 
 import nbformat
 import pytest
-from building import ROOT
+from building import ROOT, pages_of_the_book
 from chapter_models import CHAPTERS
 
 # A draft has its own title and the template's box.
-TOC = (ROOT / "_toc.yml").read_text("utf-8").split()
-PUBLISHED = [chapter for chapter in CHAPTERS if f"book/{chapter}" in TOC]
+PAGES = pages_of_the_book()
+PUBLISHED = [chapter for chapter in CHAPTERS if f"book/{chapter}" in PAGES]
 # What the box has to name, where that isn't the title's own words.
 INSTEAD = {
     "cap-theorem": ["consistency", "availability", "partition"],
