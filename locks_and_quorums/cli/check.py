@@ -16,6 +16,7 @@ from .errors import CommandError
 
 EXIT_CODES = {"linearizable": 0, "not linearizable": 1, "bad input": 2, "undecided": 3}
 ASCII_PUNCTUATION = str.maketrans({"→": "->", "…": "...", "’": "'"})
+OUT_OF_MEMORY = HistoryReport("undecided", "Undecided: the checker ran out of memory.")
 PAGE = Path(__file__).with_name("diagram.html")
 
 
@@ -25,19 +26,11 @@ def run(
     """Check a file, print the report, and return the verdict's exit code."""
     if html and _is_input(html, file):
         raise CommandError(f"--html would overwrite the history in {html}")
-    figure = ""
     try:
-        value, text = _initial_value(initial), _read(file)
-        if html:
-            drawing = judge_history(text, value, limit=limit)
-            report = drawing.verdict
-            figure = drawing._repr_html_() if drawing.svg else ""
-        else:
-            report = check_history(text, value, limit=limit)
-    except HistoryError as error:
-        report = HistoryReport("bad input", f"Bad input: {error}")
+        report, figure = _check(file, initial, limit, draw=bool(html))
     except MemoryError:
-        report = HistoryReport("undecided", "Undecided: the checker ran out of memory.")
+        # Allocate nothing here, because the traceback still holds the history.
+        report, figure = OUT_OF_MEMORY, ""
 
     if as_json:
         _print(json.dumps(report.as_data(), indent=2))
@@ -48,6 +41,20 @@ def run(
     if html and report.status != "bad input":
         _write_page(html, file, report, figure)
     return EXIT_CODES[report.status]
+
+
+def _check(
+    file: str, initial: str | None, limit: int | None, draw: bool
+) -> tuple[HistoryReport, str]:
+    """Return the report, and its diagram as HTML if there is one."""
+    try:
+        value, text = _initial_value(initial), _read(file)
+        if not draw:
+            return check_history(text, value, limit=limit), ""
+        drawing = judge_history(text, value, limit=limit)
+    except HistoryError as error:
+        return HistoryReport("bad input", f"Bad input: {error}"), ""
+    return drawing.verdict, drawing._repr_html_() if drawing.svg else ""
 
 
 def _is_input(output: Path, file: str) -> bool:

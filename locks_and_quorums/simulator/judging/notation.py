@@ -193,7 +193,11 @@ def _value(text: str, where: str) -> Any:
     """Return a Python literal's value. A bare word is a string."""
     try:
         value = hashable(ast.literal_eval(text))
-    except (ValueError, SyntaxError, TypeError, MemoryError, OverflowError):
+    except (ValueError, SyntaxError, TypeError, MemoryError, OverflowError) as error:
+        # The parser's stack overflows with this error too, but only on over a hundred
+        # tokens. If memory really ran out, taking 1 for "1" would invent a violation.
+        if isinstance(error, MemoryError) and len(re.findall(r"\W", text)) < 100:
+            raise
         if not text or re.search(r"""[][(){}]|^['"]""", text):
             raise HistoryError(f"{where}: invalid value {shorten(text)!r}") from None
         return WORDS.get(text, text)
