@@ -31,3 +31,10 @@ def test_it_fails_without_its_parentheses_or_its_cast(expression, words):
     assert not judged.ok
     assert not judged.is_unchecked
     assert words in judged.text
+
+
+def test_a_valid_form_that_is_not_modeled_may_be_right():
+    judged = judged_with("(pg_current_wal_lsn() - '0/0')::bigint")
+
+    assert judged.is_unchecked
+    assert "'0/0'::pg_lsn" in judged.text
