@@ -93,12 +93,15 @@ def draw(state: State) -> Scene:
 
 def next_entry(answer: Answer, name: str, *arguments: object) -> Entry | None:
     """Call one of the solution's functions, and validate what it returns."""
-    match answer.on_server(0).call(name, *arguments):
+    result = answer.on_server(0).call(name, *arguments)
+    match result:
         case None:
             return None
         case (int(version), int() | None as price):
             return Entry(version, price)
-    raise AnswerError(f"`{name}` must return `Entry(version, price)` or None.")
+    raise AnswerError(
+        f"`{name}` returned {result!r}. Return `Entry(version, price)` or None."
+    )
 
 
 def grade(answer: Answer) -> Judged:

@@ -122,11 +122,12 @@ class Stamps:
         for question in reversed(self.answers):
             with CLOCK.following(lambda: 1):
                 time, _ = self._asked(fresh, question)
-            if fingerprint(time) != fingerprint(self.values[self.answers[question][0]]):
+            before = self.values[self.answers[question][0]]
+            if fingerprint(time) != fingerprint(before):
                 raise AnswerError(
-                    "`stamp` returned different timestamps for the same arguments. "
-                    "The servers share no variables or clock, so use only the "
-                    "arguments."
+                    "`stamp` returned different timestamps for the same arguments, "
+                    f"{before!r} and {time!r}. The servers share no variables or "
+                    "clock, so use only the arguments."
                 )
 
 

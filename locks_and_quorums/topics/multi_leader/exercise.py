@@ -67,7 +67,8 @@ def checked(answer):
         if known.setdefault((order, near), said) != said:
             raise AnswerError(
                 f"`leader_for` (line {answer.line}) gave two different results "
-                "for the same arguments. It must depend only on its arguments."
+                f"for the same arguments, {known[order, near]!r} and {said!r}. "
+                "It must depend only on its arguments."
             )
         return REGIONS[REGIONS.index(said)]  # a plain string, even for an enum member
 

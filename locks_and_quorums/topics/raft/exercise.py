@@ -91,8 +91,7 @@ def grade(answer: Answer) -> Judged:
         decision = false_if_none(answer(voter, request))
         if decision not in (True, False):
             raise AnswerError(
-                "`grant_vote` must return True or False, "
-                f"but it returned a value of type {type(decision).__name__}."
+                f"`grant_vote` returned {decision!r}. Return True or False."
             )
         return bool(decision)
 

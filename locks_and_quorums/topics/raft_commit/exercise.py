@@ -75,11 +75,13 @@ class Rule:
         return self.results[arguments]
 
     def check_deterministic(self) -> None:
-        if any(self._evaluate(*key) != value for key, value in self.results.items()):
-            raise AnswerError(
-                "`committed` returns different results for the same arguments. Many "
-                "leaders call it, so it can't keep state between calls."
-            )
+        for arguments, before in self.results.items():
+            if (index := self._evaluate(*arguments)) != before:
+                raise AnswerError(
+                    "`committed` returns different results for the same arguments, "
+                    f"{before} and {index}. Many leaders call it, so it can't keep "
+                    "state between calls."
+                )
 
     def _evaluate(self, log: Terms, match: tuple[int, ...], term: int) -> int:
         index = self.answer(list(log), list(match), term)

@@ -98,7 +98,10 @@ def serve(
     result = answer.on_server(len(start.seen)).watch(lambda read: read(session, query))
     sources = [each for each in responses if each[1].comments == result]
     if not sources:
-        raise AnswerError("Return the `comments` of a response to this read's queries.")
+        raise AnswerError(
+            f"`read` returned {result!r}. Return the `comments` of a response to "
+            "this read's queries."
+        )
     server, response = sources[-1]
     after = replace(state, seen=(*state.seen, response.position), served_by=server)
     # Only a follower that was usable throughout the read counts as an alternative.

@@ -46,7 +46,8 @@ def validated(answer: Answer, name: str, allowed: Sequence[T]) -> Callable[..., 
         if results[arguments] != result:
             raise AnswerError(
                 f"`{name}` (line {line}) returned different results for the same "
-                "arguments. It must not depend on earlier calls."
+                f"arguments, {results[arguments]!r} and {result!r}. "
+                "It must not depend on earlier calls."
             )
         return allowed[allowed.index(result)]  # a plain value, even for an enum member
 
