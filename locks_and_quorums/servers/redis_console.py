@@ -28,7 +28,11 @@ class RedisConsole:
     def __call__(self, command: str, **scripts: str) -> None:
         """Send a command, in which <NAME> stands for the keyword argument NAME."""
         named = {f"<{name}>": script for name, script in scripts.items()}
-        words = [named.get(word, word) for word in shlex.split(command)]
+        typed = shlex.split(command)
+        unknown = [x for x in typed if re.fullmatch(r"<\w+>", x) and x not in named]
+        if unknown and named.keys() - typed:  # otherwise it's a value, such as <b>
+            raise ValueError(f"{unknown[0]} is not one of {', '.join(named)}")
+        words = [named.get(word, word) for word in typed]
         if not words:
             raise ValueError("the command is empty: write one such as 'GET price'")
         self.reply = None

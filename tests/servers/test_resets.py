@@ -269,6 +269,10 @@ def test_the_redis_console_does_what_it_prints(redis, capsys):
     ]
     with pytest.raises(ValueError, match="empty"):
         ann(" ")
+    with pytest.raises(ValueError, match=r"<PRIZE>.*<PRICE>"):
+        ann("SET price <PRIZE>", PRICE="5")
+    ann("ECHO <b>")
+    assert ann.reply == "<b>"
 
 
 def test_a_dead_redis_answers_in_the_transcript(redis, capsys):

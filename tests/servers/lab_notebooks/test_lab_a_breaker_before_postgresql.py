@@ -107,3 +107,26 @@ def test_a_failed_call_counts_as_sent_if_its_query_was(lab, capsys, work, sent):
 
     report = f"Queries sent: {sent} of 10\nCalls finished: 10 of 10\n"
     assert report in capsys.readouterr().out
+
+
+@pytest.mark.parametrize(
+    ("sql", "error"),
+    [
+        ("SELECT 1 / 0", "DivisionByZero"),
+        ("INSERT INTO orders VALUES (NULL)", "NotNullViolation"),
+        *(
+            (f"DO $$ BEGIN RAISE SQLSTATE '{code}'; END $$", error)
+            for code, error in [
+                ("40P01", "DeadlockDetected"),
+                ("40001", "SerializationFailure"),
+                ("55P03", "LockNotAvailable"),
+            ]
+        ),
+    ],
+)
+def test_an_ignored_error_is_shown_with_a_closed_breaker(lab, capsys, sql, error):
+    code = source_of("lab-a-breaker-before-postgresql", "production-breaker")
+
+    exec(code.replace('"Ann", ORDER', f'"Ann", {sql!r}'), lab)
+
+    assert capsys.readouterr().out.count(f"{error}  [breaker: closed]") == 3

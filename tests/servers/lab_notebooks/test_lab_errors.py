@@ -88,6 +88,22 @@ MISTAKES = {
         RuntimeError,
         "succeeded",
     ),
+    "a handler for an unknown server": Mistake(
+        STALL,
+        "shedding-run",
+        ('{"queue limit"', '{"queue_limit"'),
+        "shedding-run",
+        ValueError,
+        "succeeded",
+    ),
+    "a misspelled keyword that the breaker ignores": Mistake(
+        BREAKER,
+        "production-breaker",
+        ('"Ann", ORDER', '"Ann", "SELEC 1"'),
+        "production-breaker",
+        psycopg.errors.SyntaxError,
+        "breaker:",
+    ),
     "a float for the TTL": Mistake(
         "lab-redlock-on-five-processes",
         "464f69a8",
@@ -189,3 +205,12 @@ def test_a_mistake_is_raised_and_the_corrected_code_runs(name, capsys, caplog):
     assert capsys.readouterr().out.rstrip("\n") == output_of(lab, experiment)
     gc.collect()  # which logs any task whose error nobody retrieved
     assert "never retrieved" not in caplog.text
+
+
+@pytest.mark.usefixtures("redis_program")
+def test_an_unknown_fault_is_not_taken_for_a_pause():
+    lab = "lab-redlock-on-five-processes"
+    code = source_of(lab, "availability").replace('(down, "killed")', '(down, "kill")')
+
+    with definitions_of(lab) as names, pytest.raises(ValueError, match="'kill'"):
+        exec(code, names)
