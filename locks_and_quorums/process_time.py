@@ -30,7 +30,10 @@ def _usage(pid: int) -> tuple[float, bool] | None:
         # In a virtual environment on Windows, python.exe only starts the real one.
         family = [process, *process.children()]
         times = [each.cpu_times() for each in family]
-        is_asleep = all(each.status() == psutil.STATUS_SLEEPING for each in family)
+        # On macOS, psutil 7.1.3 and later call even a busy session leader sleeping.
+        is_asleep = not psutil.MACOS and all(
+            each.status() == psutil.STATUS_SLEEPING for each in family
+        )
     except psutil.Error:
         return None
     return sum(each.user + each.system for each in times), is_asleep

@@ -112,8 +112,36 @@ def test_a_real_process_is_charged_for_computing_and_for_being_blocked():
         finally:
             process.kill()
 
-    assert blocked.seconds == HOURS
+    assert (blocked.seconds == HOURS) != psutil.MACOS  # where sleep isn't believed
     assert 0 < computing.seconds < HOURS
+
+
+def test_on_macos_a_process_that_computes_is_not_believed_to_sleep(monkeypatch):
+    monkeypatch.setattr(psutil, "MACOS", True)
+    monkeypatch.setattr(psutil.Process, "status", lambda _: psutil.STATUS_SLEEPING)
+    monkeypatch.setattr(psutil.Process, "children", lambda _: [])
+    times = SimpleNamespace(user=2, system=1)
+    monkeypatch.setattr(psutil.Process, "cpu_times", lambda _: times)
+    timer = process_time.ProcessTimer(psutil.Process().pid)
+
+    timer.sample(10)
+    assert timer.seconds == 3
+    timer.sample(10)  # in which it didn't run, so it's blocked
+    assert timer.seconds == 13
+
+
+@pytest.mark.slow
+def test_a_launcher_is_charged_for_what_its_child_computes():
+    code = "import time\nwhile time.process_time() < 0.5: pass\nprint()\ninput()"
+    command = ["sh", "-c", '"$0" -uc "$1"; exit', sys.executable, code]
+    pipes = {"stdin": subprocess.PIPE, "stdout": subprocess.PIPE}
+    with subprocess.Popen(command, **pipes) as launcher:
+        launcher.stdout.readline()
+        timer = process_time.ProcessTimer(launcher.pid)
+        timer.sample(0)
+        launcher.communicate(b"\n")
+
+    assert timer.seconds > 0.4
 
 
 @pytest.mark.slow
