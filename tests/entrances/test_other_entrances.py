@@ -41,25 +41,33 @@ def run_from_readme():
         ann.run("sh", "tools/setup.sh", "make_environment", "python3", environment)
         env["PATH"] = f"{environment}/bin:{env['PATH']}"
 
-        def run(start):
-            command = re.search(f"`({start} [^`]+)`", readme)[1]
+        def run(pattern):
+            command = re.search(f"`({pattern})`", readme)[1]
             return ann.checkout, ann.run(*shlex.split(command))
 
-        run("pip install -r")
+        run("pip install -r .+?")
         yield run
 
 
 def test_jupyter_book_builds_the_site(run_from_readme):
-    checkout, _ = run_from_readme("jupyter-book")
+    checkout, _ = run_from_readme("jupyter-book .+?")
 
     assert b"data-question" in (checkout / "_build/html/book/quorums.html").read_bytes()
 
 
 def test_nbval_passes_the_chapters_and_says_what_the_labs_need(run_from_readme):
-    _, report = run_from_readme("pytest")
+    _, report = run_from_readme("pytest --nbval book")
 
     assert re.search(r"book/quorums\.ipynb \.+\s", report)
     assert re.search("SKIPPED .*pip install -r requirements-labs.txt", report)
+
+
+def test_a_bare_pytest_passes_the_chapters_and_says_what_it_left_out(run_from_readme):
+    _, report = run_from_readme("pytest")
+
+    assert re.search(r"book/quorums\.ipynb \.+\s", report)
+    assert "book/lab-" not in report
+    assert re.search("tests/.*`make test`", report)
 
 
 def test_the_recipe_for_a_hosted_kernel_runs_a_chapter(ann):

@@ -17,7 +17,9 @@ SKIPPED = pytest.StashKey[str]()
 
 
 def pytest_configure(config: pytest.Config) -> None:
-    """Find nbval's rules from any folder, such as `book`."""
+    """Find nbval's rules from any folder, and keep each notebook in one kernel."""
+    if config.getoption("dist", None) == "load":  # which -n implies
+        config.option.dist = "loadfile"
     rules = config.option.nbval_sanitize_with
     if rules and not os.path.exists(rules):
         config.option.nbval_sanitize_with = str(config.rootpath / rules)
