@@ -83,6 +83,7 @@ sphinx:
       - locks_and_quorums.website.archive
       - locks_and_quorums.website.redirects
       - locks_and_quorums.website.ebooks
+      - locks_and_quorums.website.builders
       - locks_and_quorums.edition.sphinx_extension
     templates_path: [locks_and_quorums/website/lightpage/templates] # before the theme's own
     html_static_path: [book/static]
