@@ -104,7 +104,7 @@ def test_a_token_in_origin_is_in_no_file(forked):
         ("https://gitlab.example.edu/you/course", "main", True),
         ("https://gitlab.com/uni/dept/course", "fall/2027", True),
         ("https://bitbucket.org/you/course", "main", True),
-        ("https://codeberg.org/you/github-course", "v1.0", False),
+        ("https://codeberg.org/you/github-course", "v1.0+uni", False),
         ("https://git.example.edu:8443/course.git", "term#2", False),
     ],
 )
@@ -125,3 +125,4 @@ def test_any_host_launches_and_installs_its_branch(
     for command in install_commands(download(site, "a"), tmp_path):
         source = command.partition("git+")[2].partition("#")[0]
         assert unquote(source) == f"{repository}@{branch}"
+        assert source.endswith(branch.replace("#", "%23"))  # for older pips
