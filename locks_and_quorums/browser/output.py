@@ -2,6 +2,9 @@
 
 import sys
 
+# The classes that JupyterLab's MathJax 3 and nbconvert's MathJax 2 leave alone.
+NOT_MATH = "mathjax_ignore tex2jax_ignore"
+
 
 class Output:
     """Base class of what a cell shows; it needs nothing but the standard library.
@@ -23,12 +26,12 @@ class Output:
 
     @staticmethod
     def enclose(html: str) -> str:
-        """Keep JupyterLab from typesetting the text between two prices as a formula.
+        """Keep MathJax from typesetting the text between two prices as a formula.
 
         That would also stop the output's script from recognizing it and starting.
         """
         if "$" in html and in_kernel():
-            return f'<div class="mathjax_ignore">{html}</div>'
+            return f'<div class="{NOT_MATH}">{html}</div>'
         return html
 
     def _repr_mimebundle_(self, include=None, exclude=None):

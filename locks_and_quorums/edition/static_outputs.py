@@ -10,6 +10,7 @@ from base64 import b64encode
 from functools import cache
 from typing import Any
 
+from locks_and_quorums.browser.output import NOT_MATH
 from locks_and_quorums.figures.knobs import RESULTS, split_results
 from locks_and_quorums.layout import PACKAGE
 
@@ -35,6 +36,7 @@ FRAME = (
     'border: 1px solid rgba(128, 128, 128, 0.45)">{}</div>'
 )
 STATIC = '<div class="edition-static mathjax_ignore">{}</div>'
+NEVER_TYPESET = re.compile(r"<(code|pre)\b.*?</\1>|<[^>]*>", re.S)
 VERDICT = '<p style="padding: 8px 12px; border-radius: 8px; background-color: {}">'
 # Markup that means the same without the course's styles. JupyterLab would float <dt>.
 PLAIN_TAGS = {
@@ -67,9 +69,15 @@ def static_outputs(cell: Cell, is_lab: bool, is_covered: bool) -> list[Output]:
 
 def static_copy(html: str) -> str:
     """Return what stands in for an output that the reader's own run produced."""
-    if enclosed := re.fullmatch(r'<div class="mathjax_ignore">(.*)</div>', html, re.S):
+    if enclosed := re.fullmatch(f'<div class="{NOT_MATH}">(.*)</div>', html, re.S):
         html = enclosed[1]
-    return STATIC.format(_without_kernel(html))
+    return _static(_without_kernel(html))
+
+
+def _static(html: str) -> str:
+    if "$" in NEVER_TYPESET.sub("", html):
+        return f'<div class="edition-static {NOT_MATH}">{html}</div>'
+    return STATIC.format(html)
 
 
 def _html_of(output: Output) -> str:
@@ -77,7 +85,7 @@ def _html_of(output: Output) -> str:
 
 
 def _display(html: str, text: str) -> Output:
-    return _marked({"text/html": STATIC.format(html), "text/plain": text}, {})
+    return _marked({"text/html": _static(html), "text/plain": text}, {})
 
 
 def _marked(data: dict[str, Any], metadata: dict[str, Any]) -> Output:

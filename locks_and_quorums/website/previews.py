@@ -15,7 +15,7 @@ STORED = "<!--preview-->{preview}\n<!--output {html} output-->"
 WRAPPERS = (
     r"(?s)\A<!--preview-->[^\n]*\n<!--output (.*) output-->\Z",
     # A kernel adds this around prices. A stored output has its preview instead.
-    r'(?s)\A<div class="mathjax_ignore">(.*)</div>\Z',
+    r'(?s)\A<div class="mathjax_ignore(?: tex2jax_ignore)?">(.*)</div>\Z',
 )
 
 

@@ -79,4 +79,4 @@ def test_prices_are_kept_from_mathjax_in_any_kernel(monkeypatch):
     monkeypatch.setattr("locks_and_quorums.browser.output.in_kernel", lambda: True)
     shown = greeting._repr_mimebundle_()["text/html"]
 
-    assert shown == f'<div class="mathjax_ignore">{html}</div>'
+    assert shown == f'<div class="mathjax_ignore tex2jax_ignore">{html}</div>'

@@ -20,12 +20,13 @@ NO_SERVER = """from locks_and_quorums.servers.binaries import binary
 binary(["no-such-server"], "no-package", "no-wheel")"""
 
 
-def validate(folder, notebooks, no_skip=""):
+def validate(folder, notebooks, no_skip="", options=()):
     """Return each cell's outcome as a letter, in order, and the report."""
     for name, cells in notebooks.items():
         nbformat.write(new_notebook(cells=cells), folder / name)
+    command = [sys.executable, "-m", "pytest", "-q", f"-c{ROOT}/pyproject.toml"]
     report = subprocess.run(
-        [sys.executable, "-m", "pytest", "-q", f"-c{ROOT}/pyproject.toml", *notebooks],
+        [*command, *options, *notebooks],
         cwd=folder,
         env=os.environ | {"LOCKS_NO_SKIP": no_skip, "PYTHONPATH": str(ROOT)},
         capture_output=True,
@@ -48,6 +49,34 @@ def test_the_real_output_is_compared_with_or_without_a_preview(tmp_path):
 
     assert "2 acks" in planted  # the preview is still right
     assert validate(tmp_path, {"a.ipynb": cells})[0] == "..F"
+
+
+@pytest.mark.slow
+def test_prices_that_an_earlier_release_stored_still_match(tmp_path):
+    def cell(source, html):
+        output = new_output("display_data", {"text/html": html})
+        source = f"{imports}\ndisplay({{'text/html': {source}}}, raw=True)"
+        return new_code_cell(source, execution_count=1, outputs=[output])
+
+    imports = """from locks_and_quorums.browser.output import Output
+from locks_and_quorums.figures.charts import caption"""
+    cells = [
+        cell("Output.enclose('$1')", "$1"),
+        cell("Output.enclose('$1')", '<div class="mathjax_ignore">$1</div>'),
+        cell("caption('$1')", '<p class="chart-caption mathjax_ignore">$1</p>'),
+        cell("Output.enclose('$1')", '<div class="mathjax_ignore">$2</div>'),
+    ]
+
+    assert validate(tmp_path, {"a.ipynb": cells})[0] == "...F"
+
+
+@pytest.mark.weekly
+def test_in_parallel_a_notebook_stays_in_one_kernel(tmp_path):
+    cells = [*map(new_code_cell, ["n = 0", *["n += 1"] * 6, "assert n == 6"])]
+
+    _, report = validate(tmp_path, {"a.ipynb": cells}, options=["-n2"])
+
+    assert "8 passed" in report
 
 
 @pytest.mark.weekly

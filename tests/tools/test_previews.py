@@ -129,3 +129,13 @@ def test_two_prices_in_a_run_of_text_are_reported(text, is_paired):
     notebook = new_notebook(cells=[new_markdown_cell(text)])
 
     assert bool(prices_are_kept_apart(notebook)) == is_paired
+
+
+@pytest.mark.parametrize(
+    ("text", "is_marked"),
+    [("$100 or $30", True), ("<code>VALUES ($1, $2)</code>", False), ("2 acks", False)],
+)
+def test_only_a_preview_with_a_price_is_marked_for_nbconvert(text, is_marked):
+    stored = with_preview(f'<section data-box="a"><p>{text}</p></section>')
+
+    assert ("tex2jax_ignore" in stored) == is_marked
