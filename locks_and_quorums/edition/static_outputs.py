@@ -69,7 +69,8 @@ def static_outputs(cell: Cell, is_lab: bool, is_covered: bool) -> list[Output]:
 
 def static_copy(html: str) -> str:
     """Return what stands in for an output that the reader's own run produced."""
-    if enclosed := re.fullmatch(f'<div class="{NOT_MATH}">(.*)</div>', html, re.S):
+    wrapper = r'<div class="mathjax_ignore(?: tex2jax_ignore)?">(.*)</div>'
+    if enclosed := re.fullmatch(wrapper, html, re.S):
         html = enclosed[1]
     return _static(_without_kernel(html))
 

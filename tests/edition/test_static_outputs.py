@@ -168,3 +168,10 @@ def test_an_unedited_notebook_without_outputs_is_still_replaced(tmp_path):
 
     assert write_edition(ROOT, tmp_path, only=["quorums"]).kept == []
     assert "image/svg+xml;base64" in path.read_text("utf-8")
+
+
+def test_a_copy_sees_past_the_price_wrapper_of_any_release():
+    html = '<section data-question="a"><p>$1</p></section>'
+
+    for classes in "mathjax_ignore", "mathjax_ignore tex2jax_ignore":
+        assert static_copy(f'<div class="{classes}">{html}</div>') == static_copy(html)

@@ -1,4 +1,4 @@
-"""Run the threads of some pages, in whatever Python this is: THREADS.json FOLDER.
+"""Run the threads of some pages in Pyodide: THREADS.json FOLDER.
 
 The folder holds what a page's Python holds, and is the working directory. Prints the
 outputs of each cell as JSON: the cells one after another, and of the first page once
