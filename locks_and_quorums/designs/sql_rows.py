@@ -113,7 +113,7 @@ class Execution:
             groups = [[Scope(self.times, position=position)] * self._matches(())]
         if any(contains(value, AGGREGATES) for _, value in self.statement.output):
             rows = [scope.row for group in groups for scope in group]
-            groups = [[Scope(self.times, group=rows)]]
+            groups = [[Scope(self.times, group=rows, position=position)]]
         return [[*map(self._record, group)] for group in groups]
 
     def _record(self, scope: Scope) -> Record:

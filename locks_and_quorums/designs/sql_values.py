@@ -95,7 +95,7 @@ def evaluate(expression: Expression, scope: Scope) -> Any:
             return scope.times.transaction
         return scope.times.clock if sign == "clock_timestamp" else scope.times.statement
     if sign in AGGREGATES:
-        values = [evaluate(parts[0], Scope(scope.times, row)) for row in scope.group]
+        values = [evaluate(parts[0], scope._replace(row=row)) for row in scope.group]
     else:
         values = [evaluate(part, scope) for part in parts]
     if sign in STRICT:

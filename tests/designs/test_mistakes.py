@@ -55,7 +55,7 @@ def design(serve):
         ("await db.rollback()", "raise an exception"),
         ("await db.fetch('SELECT n FROM t WHERE id = :id', 1)", "$1"),
         ("await db.fetch(\"SELECT '99'::pg_lsn\")", "'0/3000148'"),
-        ("await db.fetch(\"SELECT pg_current_wal_lsn() - '0/0'\")", "'0/0'::pg_lsn"),
+        ("await db.fetch('SELECT $1::text::pg_lsn', '0/1')", "`$1::pg_lsn`"),
         ("await db.fetch('SELECT $1::bigint::pg_lsn', 1)", "`$1::pg_lsn`"),
         ("await db.fetch('SELECT pg_current_wal_lsn()::bigint')", "Subtract first"),
         ("import decimal; await redis.decr('k', decimal.Decimal(1))", "`Decimal`"),

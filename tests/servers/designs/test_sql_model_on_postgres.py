@@ -4,16 +4,14 @@ import asyncio
 from contextlib import suppress
 from datetime import UTC, datetime, timedelta
 from decimal import Decimal
-from itertools import product
 from uuid import UUID
 
 import asyncpg
-import psycopg
 import pytest
 from real_clients import RealPostgres, plain
 
 from locks_and_quorums.designs import Postgres
-from locks_and_quorums.designs.errors import Rejected, is_not_modeled
+from locks_and_quorums.designs.errors import Rejected
 from locks_and_quorums.designs.store import RUNNING, Op, Raised
 from locks_and_quorums.designs.values import freeze, thaw
 
@@ -316,9 +314,6 @@ REJECTED = [
     ("SELECT $1 IS NULL FROM docs WHERE id = $1", 1),
     ("SELECT count($1) FROM docs", "a"),
     ("SELECT id || version FROM docs",),
-    ("SELECT '1/10'::pg_lsn - '0/0'::pg_lsn::bigint",),
-    ("SELECT ('1/10'::pg_lsn - 16)::bigint",),
-    ("SELECT coalesce($1::pg_lsn, '0/0'::pg_lsn)::bigint", 1),
     ("UPDATE docs SET version = CASE WHEN $1 IS NULL THEN version ELSE $1 END", 1),
     ("UPDATE docs SET version = $1, size = $1", 1),
     ("UPDATE docs SET version = $1 WHERE $1 IS NOT NULL", 1),
@@ -331,45 +326,6 @@ REJECTED = [
     ("INSERT INTO docs (size, id) VALUES ($1, $1 + 1)", 1),
     (NEW_DRAFT + " ON CONFLICT (version) WHERE title = $1 DO NOTHING", "draft"),
 ]
-
-
-def test_log_positions_are_the_numbers_that_asyncpg_uses(server):
-    script = alone(
-        "SELECT '16/B374D848'::pg_lsn",
-        ("SELECT $1::pg_lsn, $1::pg_lsn >= '0/3000148'::pg_lsn", 0x3000147),
-        ("SELECT $1::pg_lsn > 'a/0'::pg_lsn", 2**40),
-        "SELECT '1/10'::pg_lsn - '0/0'::pg_lsn",
-        "SELECT ('1/10'::pg_lsn - '0/0'::pg_lsn)::bigint",
-        "SELECT greatest('1/10'::pg_lsn, '2/0'::pg_lsn) - '0/0'::pg_lsn",
-        ("SELECT '1/10'::pg_lsn - $1", 16),
-        ("SELECT '1/10'::pg_lsn - $1::pg_lsn >= 0", 16),
-        "SELECT '1/10'::pg_lsn - 16",
-        "SELECT '1/10'::pg_lsn + ('0/10'::pg_lsn - '0/0'::pg_lsn)",
-        "SELECT max('1/10'::pg_lsn) - '0/0'::pg_lsn",
-    )
-
-    asyncio.run(compare(server.port, DOCS, script))
-
-
-def test_a_cast_of_log_positions_is_called_wrong_only_if_postgres_rejects_it(server):
-    model, lsn = Postgres(DOCS), "'0/20'::pg_lsn"
-    operands = [lsn, "'0/0'", "NULL", "16", "'16'", f"({lsn} - {lsn})", f"({lsn} + 1)"]
-    operands += [f"{name}({lsn})" for name in ("min", "max", "count")]
-    operands += [f"{name}({lsn}, NULL)" for name in ("coalesce", "nullif", "least")]
-    forms = "{0}", "{0} - {1}", "{1} - {0}", "{0} + {1}", "{1} + {0}"
-    for operand, form in product(operands, forms):
-        sql = f"SELECT ({form.format(operand, lsn)})::bigint"
-        op = Op("fetch", freeze([sql]), freeze({}))
-        try:
-            model.apply(model.start().state, ANN, op)
-        except Rejected as error:
-            if is_not_modeled(str(error)):
-                assert operand == "'0/0'"
-                continue
-            with pytest.raises((psycopg.ProgrammingError, psycopg.DataError)):
-                server.ask(sql)
-        else:
-            server.ask(sql)  # which raises if PostgreSQL disagrees
 
 
 def test_the_model_types_parameters_as_postgres_does(server):

@@ -33,8 +33,32 @@ def test_it_fails_without_its_parentheses_or_its_cast(expression, words):
     assert words in judged.text
 
 
-def test_a_valid_form_that_is_not_modeled_may_be_right():
-    judged = judged_with("(pg_current_wal_lsn() - '0/0')::bigint")
+@pytest.mark.parametrize(
+    "expression",
+    ["(pg_current_wal_lsn() - '0/0')::bigint", "max(pg_current_wal_lsn())"],
+)
+def test_other_forms_of_the_same_number_pass(expression):
+    assert judged_with(expression).ok
+
+
+@pytest.mark.parametrize("as_text", ["::text", " || ''"])
+def test_a_position_as_text_may_be_right(as_text):
+    judged = judged_with(f"pg_current_wal_lsn(){as_text}")
 
     assert judged.is_unchecked
-    assert "'0/0'::pg_lsn" in judged.text
+    assert "without a cast" in judged.text
+
+
+@pytest.mark.parametrize(
+    ("parameter", "is_right"), [("$1::pg_lsn", True), ("$1::bigint", False)]
+)
+def test_a_score_is_compared_in_sql_as_a_position(parameter, is_right):
+    code = (
+        TASK.solution.replace("replay_lsn()", f"replay_lsn() >= {parameter}")
+        .replace("fetchval(APPLIED)", "fetchval(APPLIED, written)")
+        .replace("applied >= written", "applied")
+    )
+
+    judged = judge_apart(NAME, code)
+
+    assert (judged.ok, judged.is_unchecked) == (is_right, False)
