@@ -5,7 +5,9 @@ from itertools import product
 
 import pytest
 
+from locks_and_quorums.grading import judge
 from locks_and_quorums.simulator import search
+from locks_and_quorums.topics.two_phase_commit.exercise import NAME, TASK
 from locks_and_quorums.topics.two_phase_commit.protocol import (
     DECISIONS,
     Config,
@@ -73,3 +75,20 @@ def test_breaking_a_rule_breaks_atomicity(mistake):
 @pytest.mark.parametrize("state", ["committed", "aborted"])
 def test_an_outcome_is_final(state, message):
     assert participant(state, message) == state
+
+
+@pytest.mark.parametrize(
+    ("mistake", "needs_a_loss"),
+    [("log done without acknowledgments", True), ("the starter", False)],
+)
+def test_the_feedback_and_replay_show_a_loss_if_it_matters(mistake, needs_a_loss):
+    judged = judge(NAME, TASK.tricks[mistake])
+
+    assert not judged.ok
+    assert "in doubt" in judged.text
+    assert ("loses a decision" in judged.text) == needs_a_loss
+    assert ("in flight are lost" in judged.figure._repr_html_()) == needs_a_loss
+
+
+def test_a_coordinator_may_log_that_it_sent_if_it_still_resends():
+    assert judge(NAME, TASK.repairs["log that it was sent, and resend anyway"]).ok
