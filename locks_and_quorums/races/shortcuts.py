@@ -44,6 +44,12 @@ class Shortcuts:
         """Note what a step decided without a choice."""
         if step.batch:
             self._batches.setdefault(step.batch, f"`{short(step.batch, 80)}`")
+        if step.deferred_trigger:
+            self._omitted["trigger"] = (
+                "A caller wrote to a table that has a deferrable trigger. If deferred, "
+                "it runs inside the commit, which is one step, so Race can't see two "
+                "commits that pass its check at the same time."
+            )
         if step.answer == "error: deadlock detected":
             self._omitted["deadlock"] = (
                 "A deadlock's victim was always the caller that closed it, but "

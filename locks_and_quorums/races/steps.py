@@ -42,6 +42,7 @@ class Step:
     wrote: bool = False
     waits: bool = False
     batch: str = ""  # its SQL, if other callers could really have acted in the middle
+    deferred_trigger: bool = False  # it commits, and may run one
 
 
 @dataclass(frozen=True)

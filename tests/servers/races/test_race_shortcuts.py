@@ -272,6 +272,78 @@ def test_a_pass_names_a_batch_that_ran_as_one_step(race, db, each, name):
     assert_admits(race.check(callers, invariant, schedule="Ann, Bob"), *words)
 
 
+STAFF = """
+CREATE TABLE staff (
+    id int PRIMARY KEY,
+    admin bool,
+    desk int UNIQUE INITIALLY DEFERRED REFERENCES items INITIALLY DEFERRED);
+INSERT INTO staff VALUES (1, true), (2, true);
+CREATE FUNCTION keep_an_admin() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
+    IF NOT EXISTS (SELECT FROM staff WHERE admin) THEN RAISE 'the last admin'; END IF;
+    RETURN NULL;
+END $$"""
+GUARD = """CREATE CONSTRAINT TRIGGER guard AFTER UPDATE ON staff {}
+    FOR EACH ROW EXECUTE FUNCTION keep_an_admin()"""
+DEMOTE = "UPDATE staff SET admin = false WHERE id = {}"
+
+
+@pytest.fixture
+def check_staff(race, db, each):
+    """Return a check in which two callers send these statements, with their own ids."""
+    db.execute(STAFF)
+
+    def check(*statements):
+        def caller(id):
+            return lambda c: [c.execute(x.format(id)).statusmessage for x in statements]
+
+        return race.check(
+            each(caller(1), caller(2)),
+            lambda _: one(db, "SELECT count(*) FROM staff WHERE admin") > 0,
+            allow=(psycopg.errors.RaiseException,),
+        )
+
+    return check
+
+
+@pytest.mark.parametrize(
+    ("timing", "statements"),
+    [
+        ("INITIALLY DEFERRED", [DEMOTE]),
+        ("INITIALLY DEFERRED", ["BEGIN", DEMOTE, "COMMIT"]),
+        ("DEFERRABLE", ["BEGIN", "SET CONSTRAINTS ALL DEFERRED", DEMOTE, "COMMIT"]),
+        (
+            "INITIALLY DEFERRED",
+            ["BEGIN", "SET LOCAL ROLE pg_database_owner", DEMOTE, "COMMIT"],
+        ),
+    ],
+)
+def test_a_pass_names_a_deferred_trigger(db, check_staff, timing, statements):
+    db.execute(GUARD.format(timing))
+    db.execute("GRANT USAGE ON SCHEMA public TO PUBLIC; GRANT ALL ON staff TO PUBLIC")
+
+    assert_admits(check_staff(*statements), "trigger", "RaiseException")
+
+
+def test_the_same_trigger_loses_the_race_if_it_is_not_deferred(db, check_staff):
+    db.execute(GUARD.format(""))
+
+    assert check_staff(DEMOTE).ok is False
+
+
+def test_a_deferred_trigger_on_a_table_that_is_only_read_is_not_named(db, check_staff):
+    db.execute(GUARD.format("INITIALLY DEFERRED"))
+
+    result = check_staff("BEGIN", "SELECT * FROM staff", SELL % 1, "COMMIT")
+
+    assert "every order" in result.message
+
+
+def test_deferred_keys_are_no_shortcut(check_staff):
+    result = check_staff("UPDATE staff SET desk = 1 WHERE id = {} AND id = 1")
+
+    assert "every order" in result.message
+
+
 def test_a_pass_with_nothing_to_admit(race, db, each):
     def begins_with_its_first_statement(c):
         c.execute(f"BEGIN; {SELL % 1}")
