@@ -52,6 +52,8 @@ def test_code_that_the_checker_cannot_model_is_neither_passed_nor_failed(tmp_pat
         "bob": right.replace("SET driver", "SET chauffeur"),
     }
     write(tmp_path, {f"{who}/a.ipynb": notebook(code) for who, code in answers.items()})
+    write(tmp_path, {"cal/a.ipynb": notebook(*answers.values())})
+    write(tmp_path, {"dee/a.ipynb": notebook(right, *answers.values())})
 
     rows = grade(tmp_path)
 
@@ -60,6 +62,8 @@ def test_code_that_the_checker_cannot_model_is_neither_passed_nor_failed(tmp_pat
     ] == [
         ("unchecked", "0", True),
         ("failed", "0", False),
+        ("unchecked", "0", True),  # beside a version that fails
+        ("passed", "1", False),
     ]
 
 

@@ -154,3 +154,45 @@ def test_the_helm_values_start_students_on_their_volume():
 
     spawner = values["hub"]["config"]["KubeSpawner"]
     assert spawner["working_dir"] == spawner["notebook_dir"] == home
+
+
+def graded_with_tied_times(folder, answers):
+    files = {f"ann/{name}.ipynb": notebook(code) for name, code in answers.items()}
+    write(folder, files)
+    for name in files:
+        os.utime(folder / name, (1e9, 1e9))
+    (row,) = grade(folder)
+    return row
+
+
+@pytest.mark.parametrize(
+    ("drafts", "last"),
+    [
+        ("2026-11-0{}-work", "2026-11-09-work"),
+        ("work_v{}", "work_v10"),
+        ("work-Copy{}", "work"),
+        ("work ({})", "work"),
+        ("work ({})", "work (9)"),
+    ],
+)
+def test_the_last_attempt_counts_when_the_times_tie(tmp_path, drafts, last):
+    answers = {drafts.format(n): f"{WRONG}\ndraft = {n}" for n in range(2, 7)}
+
+    row = graded_with_tied_times(tmp_path, answers | {last: RIGHT})
+
+    assert (row["status"], row["notebook"]) == ("passed", f"{last}.ipynb")
+    assert f"wasn't graded is in {drafts.format(2)}.ipynb" in row["notes"]
+
+
+def test_merged_downloads_say_which_file_was_late(tmp_path):
+    late = "ann_LATE_1041_88299_a.ipynb"
+    others = ["ann_1041_88213_a", "bob_LATE_1042_88300_a", "cal_1043_88214_a"]
+    write(tmp_path, {f"{name}.ipynb": notebook(WRONG) for name in others})
+    write(tmp_path, {late: notebook(RIGHT)})
+
+    ann, bob, cal = grade(tmp_path)
+
+    assert (ann["status"], ann["notebook"]) == ("passed", late)
+    assert f"marked {late} late" in ann["notes"]
+    assert "marked it late" in bob["notes"]
+    assert "late" not in cal["notes"]
