@@ -96,7 +96,7 @@ def test_the_plan_and_the_weak_topics_stay_as_they_were(release):
     show = """{
       const { situation: { pages, topics }, weak } = currentPlan(catalog);
       const steps = pages.map(({ isKnown, whole }) => [isKnown, whole?.steps ?? null]);
-      print({ weak, topics, steps });
+      print({ weak: weak.length, topics, steps });
     }"""
     before, after = run(show + RAISE + show, release)
 

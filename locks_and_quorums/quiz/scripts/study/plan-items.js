@@ -1,9 +1,10 @@
 // What the plan's items are called, and where they lead.
 
 import { readRecord } from "../../../browser/scripts/store.js";
+import { taskReason } from "./plan-reasons.js";
 import { nextItem, setPlanMark } from "./plan-state.js";
-import { taskAdvice, taskAnchor, taskReason, taskTitle } from "./plan-tasks.js";
-import { quizScore } from "./quiz-state.js";
+import { taskAdvice, taskAnchor, taskTitle } from "./plan-tasks.js";
+import { quizScore, withoutGuesses } from "./quiz-state.js";
 import { actionRow, byId, el, formatMinutes, plural } from "./ui.js";
 
 const PAPER_TITLE = "Take the second paper";
@@ -24,7 +25,7 @@ export function describeItem(catalog, plan, item) {
   switch (item.task?.kind ?? item.kind) {
     case "quiz": {
       const isSecond = item.record.questions.every(({ id }) => byId(catalog.questions, id)?.paper === "second");
-      return { title: isSecond ? PAPER_TITLE : "Take the quiz", detail: `You got ${quizScore(item.record)}.`, href: links.quiz };
+      return { title: isSecond ? PAPER_TITLE : "Take the quiz", detail: `You got ${[quizScore(item.record), withoutGuesses(item.record)].filter(Boolean).join(", or ")}.`, href: links.quiz };
     }
     case "paper":
       return { title: PAPER_TITLE, detail: "It has a new case on each topic of the quiz, and shows what you’ve repaired.", href: at(links.quiz, item.task.id) };
@@ -45,7 +46,7 @@ export function describeItem(catalog, plan, item) {
     default: {
       const { task } = item;
       const length = item.minutes < task.minutes && `It takes about ${formatMinutes(task.minutes)}, so you can finish it tomorrow.`;
-      const detail = [taskReason(task), !item.done && taskAdvice(task), !item.done && length].filter(Boolean).join(" ");
+      const detail = [taskReason(task, plan), !item.done && taskAdvice(task), !item.done && length].filter(Boolean).join(" ");
       return { title: taskTitle(catalog, task), detail, href: at(pages[task.page].href, taskAnchor(catalog, task)), mark: task.mark };
     }
   }

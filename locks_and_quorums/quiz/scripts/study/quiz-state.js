@@ -159,3 +159,14 @@ export const isLuckyGuess = (quiz, { id }) => Boolean(byId(quiz.answers, id)?.ri
 
 export const countCorrect = (quiz, questions = quiz.questions) => questions.filter((each) => outcomeOf(quiz, each) === "correct").length;
 export const quizScore = (quiz, questions = quiz.questions) => `${countCorrect(quiz, questions)} of ${questions.length}`;
+/** @type {(quiz: object, questions?: object[]) => number} */
+export const countLuckyGuesses = (quiz, questions = quiz.questions) => questions.filter((each) => isLuckyGuess(quiz, each)).length;
+
+/**
+ * Such as "23 without guesses", or "" if every correct answer counts.
+ * @type {(quiz: object, questions?: object[]) => string}
+ */
+export function withoutGuesses(quiz, questions = quiz.questions) {
+  const guesses = countLuckyGuesses(quiz, questions);
+  return guesses ? `${countCorrect(quiz, questions) - guesses} without guesses` : "";
+}
