@@ -272,6 +272,13 @@ def test_nothing_found_is_said_without_a_list(results, page):
     )
 
 
+def test_a_misspelling_says_what_was_searched_for_instead(results, page):
+    expect(results("quorom").locator("mark").first).to_contain_text("uorum")
+    expect(page.locator("#search-summary")).to_contain_text(
+        re.compile("No results.*quorom.*pages.*quorum")
+    )
+
+
 def test_what_is_typed_is_no_markup_and_no_pattern(results, page):
     for typed in ("<img src=x>", '"(a+"', "count(*)", "\\"):
         results(typed.replace("+", "%2B"))
