@@ -26,6 +26,14 @@ def test_each_setting_has_its_own_reproducible_image():
     assert fromstring(unquote(first["src"].partition(",")[2])).tag.endswith("svg")
 
 
+def test_neither_version_of_mathjax_typesets_a_captions_prices():
+    html = VectorChart(new_axes(), "From $5 to $8.")._repr_html_()
+
+    classes = BeautifulSoup(html, "html.parser").select_one(".chart-caption")["class"]
+
+    assert {"mathjax_ignore", "tex2jax_ignore"} <= set(classes)
+
+
 def chart_with_every_kind_of_id(error):
     axes = new_axes()
     axes.set_position([0.2 + error, 0.2, 0.7, 0.7])
