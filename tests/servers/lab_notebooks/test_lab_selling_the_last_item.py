@@ -144,7 +144,56 @@ def said(lab, capsys, source):
 
 @pytest.mark.parametrize("name", RIGHT)
 def test_a_retry_that_gives_each_buyer_an_answer_is_right(lab, capsys, name):
-    assert said(lab, capsys, RIGHT[name]).startswith("Correct.\n")
+    assert said(lab, capsys, RIGHT[name]).startswith("Correct.")
+
+
+def capped(attempts, giving_up):
+    """Return a retry that never collides by chance, as with plenty of jitter."""
+    return f"""
+from threading import Lock
+turn = Lock()
+def buy(meet):
+    told = buy_once(read_then_write, meet, "SERIALIZABLE")
+    for _ in range({attempts} - 1):
+        if told.startswith("error"):
+            with turn:
+                told = buy_once(read_then_write, alone, "SERIALIZABLE")
+    if told.startswith("error"):
+        {giving_up}
+    return told
+"""
+
+
+@pytest.mark.parametrize(
+    ("attempts", "claim"), [(2, "sold out"), (5, "sold out"), (3, "sold")]
+)
+def test_a_retry_that_gives_up_with_a_guess_is_refused(lab, capsys, attempts, claim):
+    told = said(lab, capsys, capped(attempts, f"return {claim!r}"))
+
+    assert told.startswith("Not yet.")
+    assert f"{claim!r} with {6 - attempts} in stock" in told
+
+
+@pytest.mark.parametrize("has_jitter", [True, False])
+@pytest.mark.parametrize(
+    ("attempts", "giving_up", "shown"),
+    [
+        (2, "return told", "'error 40001'"),
+        (3, "raise RuntimeError(told)", "RuntimeError('error 40001')"),
+        (5, "return 'busy'", "'busy'"),
+    ],
+)
+def test_a_retry_that_gives_up_honestly_is_right(
+    lab, capsys, attempts, giving_up, shown, has_jitter
+):
+    source = capped(attempts, giving_up)
+    if not has_jitter:
+        source = source.replace("with turn:", "if True:")
+
+    told = said(lab, capsys, source)
+
+    assert told.startswith("Correct.")
+    assert f"{shown} after {attempts} attempts" in told
 
 
 @pytest.mark.parametrize("name", WRONG)
