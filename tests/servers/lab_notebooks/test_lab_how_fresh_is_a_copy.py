@@ -14,7 +14,9 @@ RIGHT = (
     + LACKS_BOBS
     + LACKS_HERS
     + "Standby catches up mid-read: fresh read from leader\n"
-    + "Correct. Ann sees her write, and uses the leader only when needed.\n"
+    + "Standby is megabytes behind: fresh read from leader\n"
+    + "Correct. Ann saw her write in these five cases, and didn't query the "
+    + "leader in the two where the standby already had it.\n"
 )
 OLD = "Not yet. Ann's read missed her own write.\n"
 ASKED = "Not yet. You queried the leader, but the standby had her write.\n"
@@ -42,6 +44,38 @@ def test_who_asks_the_standby_first_how_far_it_is_is_right(lab, capsys):
 
     assert said(lab, capsys, lab["my_read"]) == RIGHT
     assert said(lab, capsys, compares_by_itself) == RIGHT
+
+
+def as_numbers(lsn):
+    return [int(half, 16) for half in lsn.split("/")]
+
+
+def comparing(lab, convert):
+    def read(commit_lsn):
+        replayed = lab["on_standby"]("SELECT pg_last_wal_replay_lsn()")
+        is_fresh = convert(replayed) >= convert(commit_lsn)
+        return lab["on_standby" if is_fresh else "on_leader"](lab["CITY"])
+
+    return read
+
+
+def test_lsns_may_be_compared_as_numbers_in_python(lab, capsys):
+    assert "Correct." in said(lab, capsys, comparing(lab, as_numbers))
+
+
+def test_lsns_that_are_compared_as_text_give_a_stale_read_each_time(lab, capsys):
+    def in_sql(commit_lsn):
+        reached = "SELECT pg_last_wal_replay_lsn()::text >= %s"
+        is_fresh = lab["on_standby"](reached, commit_lsn)
+        return lab["on_standby" if is_fresh else "on_leader"](lab["CITY"])
+
+    for read in (comparing(lab, str), in_sql):
+        *_, last_case, verdict = said(lab, capsys, read).splitlines()
+
+        assert last_case.endswith("stale read from standby")
+        assert verdict.startswith("Not yet.")
+        assert "as text" in verdict
+        assert lab["leader"] is lab["pg"].leader
 
 
 def test_who_asks_too_late_or_in_vain_is_told_so(lab, capsys):
