@@ -21,10 +21,19 @@ def cancel(db, id):
             db.execute("UPDATE orders SET status = 'canceled' WHERE id = %s", [id])
             db.execute("UPDATE stock SET qty = qty + 1")
 """
+READ_THEN_WRITE = SOLUTION.replace(
+    '"UPDATE stock SET qty = qty + 1"',
+    '"UPDATE stock SET qty = %s + 1", db.execute("SELECT qty FROM stock").fetchone()',
+)
 CASES = {
     "displayed solution": (SOLUTION, "Correct."),
     "row lock": (CHECK_THEN_ACT.replace("%s", "%s FOR UPDATE", 1), "Correct."),
     "check then act": (CHECK_THEN_ACT, "Concurrent cancellation: 2"),
+    "stock read with a lock": (
+        READ_THEN_WRITE.replace("FROM stock", "FROM stock FOR UPDATE"),
+        "Correct.",
+    ),
+    "stock read without a lock": (READ_THEN_WRITE, "Two orders at once: 1"),
     "no transaction": (SOLUTION.replace("with db.transaction()", "if db"), "write: 0"),
     "any status": (SOLUTION.replace("= 'pending'", "<> 'canceled'"), "order: 2"),
     "other orders": (SOLUTION.replace("id = %s", "id >= %s"), "no others"),
