@@ -174,7 +174,10 @@ class Incident:
         with suppress(TimeoutError):
             wait_until(has_recovered, "the shop to recover", seconds("wait", wait))
         if unmet is None:
-            verdict = "The shop has recovered."
+            verdict = (
+                "The shop has recovered. It passed a check of this incident's repair, "
+                "and basic health checks of PostgreSQL, Redis and etcd."
+            )
         elif self._is_diagnosed:
             verdict = f"The shop hasn't recovered. {unmet.unmet}"
         else:  # what is missing would give the cause away

@@ -150,3 +150,33 @@ def test_the_shop_recovers_only_after_the_repair(sequence, request):
             assert not GOALS[name].is_met(lab._shop), name
             REPAIRS[name](lab, name)
             assert lab.recovered(wait=60), name
+
+
+def test_a_repair_must_keep_the_wal_since_the_last_checkpoint(capsys):
+    name = "abandoned-slot"
+    size = "SELECT sum(size) FROM pg_ls_waldir()"
+    oldest = "SELECT min(name) FROM pg_ls_waldir()"
+    finish_file = "SELECT txid_current(); SELECT pg_walfile_name(pg_switch_wal() - 1)"
+    with Incident(NUMBERED.index(name) + 1) as lab:
+        db1 = lab._shop.db1
+        size_before, oldest_before = db1.ask(size), db1.ask(oldest)
+        lab.diagnose(name)
+        paste(lab, name, slot="'db2'")
+        lab.sql("CHECKPOINT")
+        assert lab.recovered(wait=60)
+        # As the lab says, the old files are recycled, so pg_wal is no smaller.
+        assert db1.ask(oldest) > oldest_before
+        assert db1.ask(size) >= size_before
+
+        lab.shell(f'rm "$PGDATA/pg_wal/{db1.ask(oldest)}"')
+        with_checkpoint, later = db1.ask(finish_file), db1.ask(finish_file)
+        for needed in (with_checkpoint, later):
+            assert lab.recovered(wait=60)
+            lab.shell(f'mv "$PGDATA/pg_wal/{needed}" "$PGDATA/removed"')
+            capsys.readouterr()
+            assert not lab.recovered(wait=0)
+            assert "pg_wal" in capsys.readouterr().out
+            lab.shell(f'mv "$PGDATA/removed" "$PGDATA/pg_wal/{needed}"')
+
+        lab.restart("db1")
+        assert lab.recovered(wait=60)

@@ -108,7 +108,7 @@ def test_the_reader_restarts_a_standby_and_is_told_about_the_recovery(
 
         incident.restart("db2")
         assert incident.recovered(wait=30)
-        assert printed().endswith("has recovered.")
+        assert "The shop has recovered." in printed()
 
         # A repair doesn't count while something else is broken.
         for host in ("db1", "redis"):
