@@ -19,7 +19,8 @@ SECOND = (
 RIGHT = (
     LATE.format(80, 90)
     + LOST.format(90)
-    + "Correct. Ann's write succeeded, and it never overwrote Bob's.\n"
+    + "Correct. With one delayed request and with one lost response, "
+    + "Ann's write succeeded and Bob's later price survived.\n"
 )
 
 

@@ -22,7 +22,8 @@ applied slowly: linearizable
 applied twice: Bob's read() → 80 is a violation
 applied before it was sent: Bob's read() → 80 is a violation
 rejected but applied: Bob's read() → 65 is a violation
-Correct. Every valid history passes, and every bug is caught.
+Correct. With your rule, the checker accepted these five valid histories \
+and rejected the three buggy ones.
 """
 
 

@@ -21,7 +21,8 @@ Order 2, replica_1 unreachable: acknowledged
 Order 3, both unreachable: blocked
 Orders on replica_1: 1
 Orders on replica_2 (promoted): 1 2
-Correct. Either follower can fail, and failover kept every acknowledged order.
+Correct. An order was acknowledged with each follower cut off in turn, \
+and one failover kept every acknowledged order.
 """
 LOSES = [
     ("", "on"),

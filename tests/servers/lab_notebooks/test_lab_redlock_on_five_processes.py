@@ -19,7 +19,7 @@ CHOICES = [
     ([], THREE, "yes", "no", "with appendfsync no, a power failure could"),
     ([], [1, 2], "yes", "always", "the AOF kept Ann's key"),
     ([4], [4], "yes", "always", "none of the restarted servers"),
-    ([], THREE, APPENDONLY, APPENDFSYNC, "survive a power failure too"),
+    ([], THREE, APPENDONLY, APPENDFSYNC, "Solved. Three servers were killed"),
     ([], [0], "yes", "always", "numbered 1 to 5."),
     ([], THREE, True, "always", "appendonly is True; Redis takes 'yes' or 'no'."),
     ([], THREE, "yes", "often", "appendfsync is 'often'; take one of"),

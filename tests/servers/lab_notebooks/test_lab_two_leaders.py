@@ -12,7 +12,8 @@ SAME = "START 1 INCREMENT 1"
 AGREE = """Duplicate IDs: 0
 Updates: 10 in Europe, 10 in America
 Orders that differ: 0 of 10
-Correct. Each order has one home region, and both leaders take writes.
+Correct. Ten orders replicated and were then updated from both regions with \
+the link cut, and the leaders shared the updates and agreed afterward.
 """
 
 
