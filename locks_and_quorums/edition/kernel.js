@@ -66,6 +66,16 @@ function keepAlive(model, panel, signal) {
     panel.addEventListener(type, report, { capture: true, passive: true, signal });
 }
 
+// ipywidgets 8 waits for a readout's blur on its slider, but that event doesn't bubble. Without
+// Enter, a typed number would stay above the previous value's result.
+function applyTypedValues(panel, signal) {
+  const apply = ({ target }) => target.dispatchEvent(new FocusEvent("blur", { bubbles: true }));
+  function watch({ target }) {
+    if (target.matches(".widget-readout")) target.addEventListener("focusout", apply, { once: true, signal });
+  }
+  panel.addEventListener("input", watch, { signal });
+}
+
 // Jupyter trusts a saved notebook only if it trusts every output. One static figure whose cell was
 // never run would cost a reopened notebook the styles of all others, and with them its covers.
 // The reader has just run this notebook's code, which is more than an output can do.
@@ -125,6 +135,7 @@ export default {
       visibility.observe(panel.querySelector(".jp-Notebook"));
       keepAlive(model, panel, listeners.signal);
       holdExercise(panel, listeners.signal);
+      applyTypedValues(panel, listeners.signal);
       returnToTop(panel, marker.closest(".jp-Cell"), model);
     }
 
