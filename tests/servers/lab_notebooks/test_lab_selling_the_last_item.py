@@ -174,6 +174,13 @@ def test_a_retry_that_gives_up_with_a_guess_is_refused(lab, capsys, attempts, cl
     assert f"{claim!r} with {6 - attempts} in stock" in told
 
 
+def test_a_typo_is_not_taken_for_giving_up(lab, capsys):
+    told = said(lab, capsys, capped(3, "return tlod"))
+
+    assert told.startswith("Not yet.")
+    assert "NameError" in told
+
+
 @pytest.mark.parametrize("has_jitter", [True, False])
 @pytest.mark.parametrize(
     ("attempts", "giving_up", "shown"),
