@@ -48,7 +48,7 @@ class Shortcuts:
             self._omitted["trigger"] = (
                 "A caller wrote to a table that has a deferrable trigger. If deferred, "
                 "it runs inside the commit, which is one step, so Race can't see two "
-                "commits that pass its check at the same time."
+                "transactions that both pass the trigger's check before either commits."
             )
         if step.answer == "error: deadlock detected":
             self._omitted["deadlock"] = (

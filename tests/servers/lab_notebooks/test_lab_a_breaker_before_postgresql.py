@@ -70,7 +70,7 @@ def states(closed):
 def test_who_counts_what_is_wrong_with_the_server_is_right(said, answer):
     assert said(answer) == [
         *states(closed=WELL),
-        "Correct. Your function classified these five errors, and the others in "
+        "Correct. Your function was right about these five errors and the rest of "
         "SQLSTATE classes 08, 22, 23, 42, 53 and 57.",
     ]
 

@@ -13,7 +13,7 @@ AGREE = """Duplicate IDs: 0
 Updates: 10 in Europe, 10 in America
 Orders that differ: 0 of 10
 Correct. Ten orders replicated and were then updated from both regions with \
-the link cut, and the leaders shared the updates and agreed afterward.
+the link cut, and the leaders each took some updates and agreed afterward.
 """
 
 

@@ -56,7 +56,7 @@ function despiteRightAnswers({ page }, { situation, histories }) {
   const about = situation.pages.find((each) => each.page === page);
   const least = about?.role === "core" ? "80%" : "half";
   return about?.isKeptByScore
-    ? `You got this right, but with a quiz score below ${least}, that may be luck.`
+    ? `You got this right, but it may be luck, as you scored below ${least} without guesses.`
     : "You got this right, but answered too few questions to skip it.";
 }
 
