@@ -316,7 +316,7 @@ def window_listeners(lab):
 @pytest.mark.parametrize(
     ("name", "cells"),
     [
-        ("progress", {"import plan": ".st-title", "progress_file": "[type=file]"}),
+        ("progress", {"import plan": ".st-plan", "progress_file": "[type=file]"}),
         (QUORUMS, {"set_up(": ".st-plan-note", 'show("B2")': "form[data-ready]"}),
     ],
 )
