@@ -20,8 +20,11 @@ from .sql_values import Scope, Times, evaluate
 from .store import RUNNING, WAITING, Op, Outcome, Raised
 from .values import Record, freeze
 
-ABORTED = Raised(errors.InFailedSQLTransactionError, "current transaction is aborted")
-DEADLOCK = errors.DeadlockDetectedError("deadlock")
+ABORTED = Raised(
+    errors.InFailedSQLTransactionError,
+    "current transaction is aborted, commands ignored until end of transaction block",
+)
+DEADLOCK = errors.DeadlockDetectedError("deadlock detected")
 ONE_ROW = ("fetchrow", "fetchval")
 
 

@@ -21,11 +21,19 @@ NOON = datetime(2001, 2, 3, 12, tzinfo=UTC)
 MINUTE = timedelta(minutes=1)
 
 
+def headline(error):
+    return str(error).splitlines()[0]
+
+
 def modeled(answer):
     if not isinstance(answer, Raised):
         return plain(thaw(answer))
     error = answer.kind(answer.message)
-    return answer.kind.__name__, getattr(error, "constraint_name", None)
+    return (
+        answer.kind.__name__,
+        headline(error),
+        getattr(error, "constraint_name", None),
+    )
 
 
 async def compare(port, schema, script):
@@ -38,7 +46,7 @@ async def compare(port, schema, script):
             try:
                 answer = plain(await getattr(connections[who].real, method)(*args))
             except asyncpg.PostgresError as error:
-                answer = type(error).__name__, error.constraint_name
+                answer = type(error).__name__, headline(error), error.constraint_name
             op = Op(method, freeze(args), freeze({}))
             ends = [x for x in model.apply(state, who, op) if x.result != RUNNING]
             allowed = [modeled(each.result) for each in ends]
@@ -161,6 +169,7 @@ ROW_LOCKS = [
     (BOB, "fetch", FREE),
     (ANN, "fetchrow", ALL + " DESC FOR UPDATE"),
     (BOB, "fetch", FREE),
+    (BOB, "fetch", ALL + " FOR UPDATE NOWAIT"),
     (BOB, "fetch", CLAIM, 0),
     (BOB, "execute", CLAIM, 0),
     (ANN, "execute", "ROLLBACK"),
