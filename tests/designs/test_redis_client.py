@@ -1,10 +1,18 @@
 """Pipelines without MULTI, and times to live, behave as in redis-py."""
 
+from contextlib import suppress
 from datetime import timedelta
 
 import pytest
 
-from locks_and_quorums.designs import Design, Redis, RedisError, ResponseError, request
+from locks_and_quorums.designs import (
+    Design,
+    Redis,
+    RedisError,
+    ResponseError,
+    WatchError,
+    request,
+)
 
 
 def check(handler, *args, clients=("Ann",), faults=(), **requirements):
@@ -59,3 +67,63 @@ async def fail_open(redis):
 def test_a_network_error_is_a_redis_error():
     expires = {"k expires": lambda w: w.redis.expiring == {"k"}}
     assert check(fail_open, progress=expires, available={"fail_open": ["redis"]})
+
+
+def reply_or_result(handler, *args):
+    """Return Ann's reply, or the result if the checker stops her."""
+    result = check(handler, *args, progress={"never": lambda w: False})
+    return result if result.kind == "mistake" else result.world.replies["Ann"][0]
+
+
+async def write_on_both(redis, unwatch):
+    watcher, other = redis.pipeline(), redis.pipeline()
+    await watcher.watch("k")
+    await redis.set("k", 1)
+    await (other.unwatch() if unwatch else other.incr("k").execute())
+    watcher.multi()
+    try:
+        await watcher.delete("k").execute()
+    except WatchError:
+        return await redis.get("k")
+
+
+@pytest.mark.parametrize(("unwatch", "value"), [(False, "2"), (True, "1")])
+def test_another_pipeline_neither_uses_nor_ends_a_watch(unwatch, value):
+    assert reply_or_result(write_on_both, unwatch) == value
+
+
+async def watch_twice(redis, finished):
+    pipes = redis.pipeline(), redis.pipeline()
+    await pipes[0].watch("a")
+    await pipes[1].watch("b")
+    await redis.set("a", 1)
+    pipes[finished].multi()
+    return await pipes[finished].incr("n").execute()
+
+
+def test_a_watch_can_be_abandoned_for_another_but_not_resumed():
+    assert reply_or_result(watch_twice, 1) == [1]
+    assert reply_or_result(watch_twice, 0).is_unchecked
+
+
+async def write_beside_a_watch(redis):
+    pipe = redis.pipeline()
+    await pipe.watch("k")
+    await redis.set("k", 1)
+    with suppress(RedisError):
+        await redis.pipeline().incr("n").execute()
+    pipe.multi()
+    with suppress(WatchError):
+        await pipe.set("unprotected", 1).execute()
+
+
+def test_a_fault_on_another_connection_leaves_a_watch_alone():
+    protected = {"protected": lambda w: "unprotected" not in w.redis}
+    assert check(write_beside_a_watch, faults=["timeout"], eventually=protected)
+
+
+def test_a_write_on_another_connection_is_resent_despite_a_watch():
+    once = {"once": lambda w: w.redis["n"] == "1"}
+    result = check(write_beside_a_watch, faults=["resend"], eventually=once)
+    assert result.ok is False
+    assert result.world.redis["n"] == "2"
