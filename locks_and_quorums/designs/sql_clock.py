@@ -68,7 +68,8 @@ def deadlines(statements: Iterable[Statement]) -> Deadlines:
 def _timed(statement: Statement) -> Iterator[Expression]:
     parts = [part for each in statement.expressions() for part in walk(each)]
     compared = [part for part in parts if part[0] in COMPARISONS]
-    for each in [*compared, *(value for _, value in statement.output)]:
+    fields = [field for part in parts if part[0] == "row" for field in part[1:]]
+    for each in [*compared, *fields, *(value for _, value in statement.output)]:
         for new_row in statement.rows or [()]:
             if contains(filled := _with_excluded(each, new_row), CLOCKS):
                 yield filled

@@ -41,6 +41,11 @@ def _in(left: Any, items: Any) -> bool | None:
     return _any([None if None in (left, item) else left == item for item in items])
 
 
+def _case(values: list[Any]) -> Any:
+    branches = zip(values[:-1:2], values[1::2], strict=True)
+    return next((result for holds, result in branches if holds), values[-1])
+
+
 def _known(values: list[Any]) -> list[Any]:
     return [value for value in values if value is not None]
 
@@ -71,7 +76,8 @@ OTHERS: dict[str, Callable[[list[Any]], Any]] = {
     "nullif": lambda values: None if values[0] == values[1] else values[0],
     "in": lambda values: _in(values[0], values[1:]),
     "any": lambda values: None if values[1] is None else _in(*values),
-    "case": lambda values: values[1 if values[0] else 2],
+    "case": _case,
+    "row": tuple,
     "coalesce": lambda values: next(iter(_known(values)), None),
     "count": lambda values: len(_known(values)),
     "sum": lambda values: sum(_known(values)) if _known(values) else None,

@@ -404,6 +404,15 @@ def test_a_computed_deadline_can_pass(take):
     assert race([take], schema=TIMEOUTS, faults=["expiry"]) == {((),), ((1,),)}
 
 
+def test_a_deadline_in_a_row_value_can_pass():
+    async def is_over(db):
+        left = "SELECT (id, at + make_interval(secs => secs) - now()) FROM leases"
+        return (await db.fetchval(left))[1] < timedelta(0)
+
+    clients = {"Ann": request(is_over)}
+    assert ends(TIMEOUTS, clients, faults=["expiry"]) == {(False,), (True,)}
+
+
 def test_a_condition_sees_the_wait_for_a_write_outside_a_transaction():
     add = request(run, ["UPDATE jobs SET n = n + 1 WHERE id = 1"])
     no_wait = {"nobody waits": lambda w: not w.waiting}
