@@ -7,8 +7,8 @@ from uuid import uuid4
 import psycopg
 from runbook import data_directory, needs
 
-from locks_and_quorums.servers import wait_until
-from locks_and_quorums.servers.incidents.schema import TABLES, fill_redis
+from locks_and_quorums.servers import PostgresCluster, wait_until
+from locks_and_quorums.servers.incidents.schema import SCHEMA, TABLES, fill_redis
 from locks_and_quorums.servers.incidents.shop import Shop
 from locks_and_quorums.servers.processes import free_ports
 
@@ -89,6 +89,22 @@ class TidyShop(Shop):
         self.fill_redis()
         self.db2.resume_replay()
         self.catch_up()
+
+
+class ShopWithTwoStandbys(TidyShop):
+    """The three servers that the page recommends."""
+
+    @cached_property
+    def postgres(self):
+        cluster = self.enter_context(PostgresCluster(replicas=2))
+        cluster.leader.ask(SCHEMA)
+        for standby in cluster.replicas:
+            standby.wait_for_replay()
+        return cluster
+
+    @property
+    def db3(self):
+        return self.postgres.replicas[1]
 
 
 def tagged(statement):

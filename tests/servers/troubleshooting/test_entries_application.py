@@ -7,6 +7,7 @@ import asyncio
 import re
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack, contextmanager, suppress
+from itertools import cycle, islice
 from threading import Barrier, Event
 from typing import Annotated
 
@@ -20,6 +21,7 @@ from sqlalchemy.orm import Session, scoped_session, sessionmaker
 
 from locks_and_quorums.servers import wait_until
 from locks_and_quorums.servers.incidents import console
+from locks_and_quorums.servers.pgbouncer import POOL_SIZE
 
 pytestmark = pytest.mark.weekly
 
@@ -36,10 +38,10 @@ def quotes(name, error):
 
 
 @contextmanager
-def application_pool(shop, size, timeout=0.05):
+def application_pool(shop, size, timeout=0.05, **address):
     engine = sqlalchemy.create_engine(
         "postgresql+psycopg://",
-        creator=lambda: shop.db1.connect(user="app"),
+        creator=lambda: shop.db1.connect(user="app", **address),
         pool_size=size,
         max_overflow=0,
         pool_timeout=timeout,
@@ -96,6 +98,29 @@ def test_fewer_requests_than_connections_all_finish(shop):
         ]
 
         assert [request.result() for request in requests] == ["mug"] * 4
+
+
+def test_the_limit_on_requests_counts_every_process_behind_a_pooler(shop, pooler):
+    def errors(admitted):
+        """Split the requests between two processes, whose own pools have room."""
+        all_hold_one = Barrier(admitted, timeout=30)
+        with (
+            application_pool(shop, 10, port=pooler.port) as one,
+            application_pool(shop, 10, port=pooler.port) as other,
+            ThreadPoolExecutor(admitted) as web,
+        ):
+            requests = [
+                web.submit(needs_two_connections, pool, all_hold_one.wait)
+                for pool in islice(cycle([one, other]), admitted)
+            ]
+        return [str(each.exception()) for each in requests if each.exception()]
+
+    pooler.command("SET query_wait_timeout = 30")
+    assert errors(admitted=POOL_SIZE - 1) == []
+    pooler.command("SET query_wait_timeout = 3")
+    timeouts = errors(admitted=POOL_SIZE)
+    assert timeouts
+    assert all("query_wait_timeout" in error for error in timeouts)
 
 
 def test_a_connection_that_is_borrowed_outside_a_transaction_looks_free(shop):
@@ -286,7 +311,7 @@ def test_a_fresh_copy_goes_stale_again_while_writes_do_not_invalidate(shop):
 
 TAKE = """UPDATE jobs SET state = 'running', attempts = attempts + 1, started = now()
           WHERE id = (SELECT id FROM jobs WHERE queue = 'default' AND state = 'waiting'
-                      ORDER BY id LIMIT 1 FOR UPDATE SKIP LOCKED)
+                      AND attempts < 20 ORDER BY id LIMIT 1 FOR UPDATE SKIP LOCKED)
           RETURNING id, kind"""
 
 
@@ -351,6 +376,27 @@ def test_a_stalled_queue_is_listed_until_its_hanging_jobs_are_fixed(shop):
     with worker(shop, exports_hang=False):
         assert [rows(output) for output in confirm(shop, QUEUE)] == [[], []]
     assert shop.db1.ask("SELECT count(*) FROM jobs WHERE state = 'done'") == 45
+
+
+@pytest.mark.parametrize("state", ["failed", "running"])
+@pytest.mark.parametrize(
+    ("change", "outcome"),
+    [("state = 'waiting', attempts = 0", "done"), ("state = 'waiting'", "waiting")],
+    ids=["the library's way", "only its state"],
+)
+def test_requeueing_a_parked_job_with_no_attempts_left(shop, state, change, outcome):
+    shop.grant_what_it_needs(QUEUE)
+    shop.db1.ask("INSERT INTO jobs (kind, attempts) VALUES ('export', 19)")
+    shop.db1.ask(TAKE)
+    assert act(shop, QUEUE, **EXPORTS) == "UPDATE 1"
+    shop.db1.ask("UPDATE jobs SET state = %s", state)
+    assert act(shop, QUEUE, 1, **EXPORTS) == "UPDATE 0"
+
+    run(shop, f"UPDATE jobs SET {change}")
+
+    assert act(shop, QUEUE, 1, **EXPORTS) == "UPDATE 1"
+    with worker(shop, exports_hang=False):
+        assert shop.db1.ask("SELECT state FROM jobs") == outcome
 
 
 def test_a_parked_job_that_is_not_yet_due_is_still_counted(shop):

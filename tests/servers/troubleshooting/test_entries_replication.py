@@ -1,6 +1,7 @@
 """The entries about replicas and failover, in PostgreSQL and Redis."""
 
 import shutil
+from contextlib import suppress
 
 import psycopg
 import pytest
@@ -17,6 +18,7 @@ from runbook import (
     messages,
     psql,
 )
+from shops import ShopWithTwoStandbys
 
 from locks_and_quorums.servers import PostgresCluster, wait_until
 from locks_and_quorums.servers.incidents import console
@@ -80,6 +82,51 @@ def test_missing_standby(fresh):
     fresh.db1.ask("INSERT INTO orders VALUES (6, 1, 'k7x2')")
     wait_until(lambda: last_check(fresh, fresh.db2, "k7x2") == "t|t", "the new row")
     assert last_check(fresh, fresh.db1, "k7x2") == "f|t"
+
+
+EITHER_STANDBY = "ANY 1 (leader, replica_1, replica_2)"
+
+
+def required_by(shop, server):
+    return rows(confirm(shop, "missing-standby", port=server.port)[0])[0]["required"]
+
+
+def wait_for_reload(shop, server, required):
+    wait_until(lambda: required_by(shop, server) == required, f"{required!r} to apply")
+
+
+@pytest.mark.parametrize(
+    ("fresh", "file"),
+    [
+        ("tidy", "postgresql.auto.conf"),
+        pytest.param("messy-18", "postgresql.conf", marks=pytest.mark.weekly),
+    ],
+    indirect=["fresh"],
+)
+def test_a_standby_that_was_copied_meanwhile_needs_the_undo_too(fresh, file):
+    name, primary, standby = "missing-standby", fresh.db1, fresh.db2
+    with (data_directory(primary) / file).open("a") as settings:
+        settings.write(f"synchronous_standby_names = '{EITHER_STANDBY}'\n")
+    destroy(standby)
+    primary.restart()
+    commit = primary.send("INSERT INTO orders VALUES (3, 1)")
+    assert commit.waits()
+    noted = required_by(fresh, primary)
+    act(fresh, name, user="postgres", port=primary.port, standbys="''")
+    assert commit.answer(deadline=60) == "INSERT 0 1"
+    standby.copy_leader()
+
+    undo = actions(name)[0][1]
+    if file == "postgresql.conf":
+        undo = inline(name, "ALTER SYSTEM RESET") + "; SELECT pg_reload_conf()"
+    for server in (primary, standby):
+        assert required_by(fresh, server) == ""
+        run(fresh, undo, "postgres", port=server.port, standbys=f"'{noted}'")
+        wait_for_reload(fresh, server, noted)
+
+    primary.kill()
+    standby.promote()
+    assert standby.send("INSERT INTO orders VALUES (4, 1)").waits()
 
 
 @pytest.mark.parametrize("fresh", ["tidy"], indirect=True)
@@ -343,6 +390,64 @@ def test_two_primaries(fresh):
     assert confirm(fresh, "lossy-failover")[1].count("COMMIT") == 1
     fresh.db1.restart()
     assert fresh.db1.ask("SELECT count(*) FROM carts") == 0
+
+
+@pytest.fixture
+def three_servers(postgres_program, initdb_once):
+    with ShopWithTwoStandbys() as shop:
+        yield shop
+
+
+@pytest.mark.parametrize("keeps_the_old_one", [False, True])
+def test_a_new_row_tells_whether_a_replica_belongs_to_the_fenced_primary(
+    three_servers, keeps_the_old_one
+):
+    shop, replica = three_servers, three_servers.db3
+    shop.db1.ask(ADD_NOTES)
+    shop.db2.wait_for_replay()
+    cause(shop, "two-primaries")
+    replica.wait_for_replay()
+    kept, fenced = (shop.db1, shop.db2) if keeps_the_old_one else (shop.db2, shop.db1)
+
+    act(shop, "two-primaries", OLD_PGDATA=data_directory(fenced))
+    kept.ask("INSERT INTO orders VALUES (5, 1, 'k7x2')")
+
+    orders = "SELECT array_agg(id ORDER BY id) FROM orders WHERE id >= 3"
+    if keeps_the_old_one:
+        wait_until(lambda: last_check(shop, replica, "k7x2") == "t|t", "the new row")
+        assert replica.ask(orders) == kept.ask(orders) == [3, 5]
+    else:
+        assert last_check(shop, replica, "k7x2") == "t|f"
+        assert (replica.ask(orders), kept.ask(orders)) == ([3], [4, 5])
+        act(shop, "two-primaries", OLD_PGDATA=data_directory(replica))
+        with pytest.raises(psycopg.OperationalError):
+            replica.connect()
+
+
+@pytest.mark.weekly
+@pytest.mark.parametrize(("is_fenced", "lost"), [(True, set()), (False, {4})])
+def test_a_synchronous_failover_loses_writes_unless_it_fences_first(
+    three_servers, is_fenced, lost
+):
+    shop, acknowledged = three_servers, set()
+    for server in (shop.db1, shop.db2, shop.db3):
+        server.set(synchronous_standby_names=EITHER_STANDBY)
+
+    def order_from_the_old_primary(order):
+        with suppress(psycopg.OperationalError):
+            shop.db1.ask("INSERT INTO orders VALUES (%s, 1)", order)
+            acknowledged.add(order)
+
+    shop.db3.cut()  # so that db2 has every acknowledged write
+    order_from_the_old_primary(3)
+    shop.db3.heal()
+    if is_fenced:
+        act(shop, "two-primaries", OLD_PGDATA=data_directory(shop.db1))
+    shop.db2.promote()
+    order_from_the_old_primary(4)
+
+    assert 3 in acknowledged
+    assert acknowledged - set(shop.db2.ask("SELECT array_agg(id) FROM orders")) == lost
 
 
 def test_the_promoted_servers_writes_are_found_on_timeline_16(fresh):

@@ -7,7 +7,8 @@ import sys
 
 import psycopg
 import pytest
-from on_call import act, diagnose, findings, finds, rows, run
+from listings import listing
+from on_call import act, diagnose, findings, finds, result_of, rows, run
 from runbook import PAGE, actions, bash, checks, confirm, inline, part, psql
 from shops import TidyShop
 
@@ -17,12 +18,12 @@ from locks_and_quorums.servers.incidents import console
 def test_double_charge(shop):
     diagnose(shop, "double-charge")
 
-    assert act(shop, "double-charge") == "2|35|3|4"
+    assert act(shop, "double-charge") == "2|35|{3,4}"
     shop.db1.ask("UPDATE charges SET refunded = true WHERE id = 4")
     assert not finds(shop, "double-charge")
 
 
-def test_the_refund_list_never_has_an_orders_only_payment(shop):
+def test_the_list_of_duplicates_never_has_an_orders_only_payment(shop):
     shop.grant_what_it_needs("double-charge")
     shop.db1.ask("""
         DELETE FROM charges;
@@ -39,13 +40,41 @@ def test_the_refund_list_never_has_an_orders_only_payment(shop):
             -- A deposit and the rest.
             ('ch_f', 3, 'succeeded', true, 10, '2026-01-01'),
             ('ch_g', 3, 'succeeded', true, 25, '2026-01-02'),
-            -- A real duplicate, whose IDs don't sort by time.
+            -- A real duplicate.
             ('ch_z', 4, 'succeeded', true, 35, '2026-01-01'),
             ('ch_y', 4, 'succeeded', true, 35, '2026-01-02')""")
     listed = {row["order_id"] for row in rows(confirm(shop, "double-charge")[0])}
 
     assert listed == {"", "3", "4"}
-    assert act(shop, "double-charge") == "4|35|ch_z|ch_y"
+    assert act(shop, "double-charge") == "4|35|{ch_y,ch_z}"
+
+
+@pytest.mark.parametrize(
+    ("charges", "recorded"),
+    [
+        (["first", "retry"], ["retry"]),
+        (["first", "retry", "third"], ["third"]),
+        (["half_1", "half_2", "retry"], ["half_1", "retry"]),
+        (["half_1", "half_2"], ["half_1", "half_2"]),
+    ],
+    ids=["timeout", "two timeouts", "split with a timeout", "split"],
+)
+def test_refunds_leave_an_order_with_the_charges_it_recorded(shop, charges, recorded):
+    shop.grant_what_it_needs("double-charge")
+    shop.db1.ask("ALTER TABLE charges ALTER id TYPE text")
+    for charge in charges:
+        shop.db1.ask("INSERT INTO charges (id, order_id) VALUES (%s, 2)", charge)
+    total = 35 * len(recorded)
+
+    _, amount, ids = act(shop, "double-charge").split("|")
+    listed = ids.strip("{}").split(",")
+    excess = len(listed) - total // int(amount)
+    refunds = [charge for charge in listed if charge not in recorded][:excess]
+    shop.db1.ask("UPDATE charges SET refunded = true WHERE id = ANY(%s)", refunds)
+
+    kept = """SELECT array_agg(id ORDER BY id) FROM charges
+              WHERE order_id = 2 AND NOT refunded"""
+    assert shop.db1.ask(kept) == recorded
 
 
 def test_oversold(shop):
@@ -60,6 +89,20 @@ def test_oversold(shop):
     assert shop.db1.ask(cancel) == -2
     run(shop, inline("oversold", "ALTER TABLE"))
     assert shop.db1.ask(f"{sell} RETURNING stock") == -1
+
+
+def test_the_conditional_update_rejects_an_order_for_more_than_is_left(shop):
+    shop.db1.ask("UPDATE products SET stock = 4")
+    sell = f"UPDATE products SET stock = stock - 3 {inline('oversold', 'WHERE')}"
+    sell = sell.replace(":id", "1").replace(":quantity", "3")
+    ann, bob = shop.session("ann"), shop.session("bob")
+
+    with ann.transaction():
+        assert ann.execute(sell).rowcount == 1
+        shop.block("bob", sell)
+
+    assert result_of(bob).command_status == b"UPDATE 0"
+    assert shop.db1.ask("SELECT array_agg(stock ORDER BY id) FROM products") == [1, 4]
 
 
 def test_lost_update(shop):
@@ -174,6 +217,24 @@ def test_stale_cache(shop):
 
     assert shop.redis.keys() == ["orders"]
     assert findings(shop) == set()
+
+
+@pytest.mark.parametrize(("source", "cached"), [("db1", 25), ("db2", 20)])
+def test_a_lease_keeps_the_cache_fresh_only_if_it_refills_from_the_primary(
+    shop, source, cached
+):
+    exec(listing("cache-lease"), names := {})
+    cache, database = names["Cache"](), getattr(shop, source)
+    price = "SELECT price FROM products WHERE id = 1"
+    shop.db2.pause_replay()
+    slow_fill = cache.miss(now=0), database.ask(price)
+
+    shop.db1.ask("UPDATE products SET price = 25 WHERE id = 1")
+    cache.delete()
+    cache.fill(cache.miss(now=1), database.ask(price))
+
+    assert cache.fill(*slow_fill) == "rejected"
+    assert cache.value == cached
 
 
 def test_a_lagging_replica_does_not_pass_for_the_primary(shop):
