@@ -114,8 +114,8 @@ follow_ups:
       Neither. The first write only claims Ann for that offer, and the second, on the
       ride's shard, is the decision. Her next accept finds the claim and looks up its
       offer, and replaces the claim only if that offer is canceled or its trip is over.
-      An overdue offer is canceled first, so a delayed second write can't succeed
-      afterward, which a claim that simply timed out wouldn't prevent.
+      An offer that's open and overdue is canceled first, so a delayed second write
+      can't succeed afterward, which a claim that simply timed out wouldn't prevent.
     nudge: >-
       Which of your two writes is the decision? What does her next accept find?
 key_points:

@@ -109,6 +109,10 @@ def test_a_phone_shows_every_message_once_and_in_order(synced):
     assert screens(Phone, synced) == {tuple(SENT)}
 
 
+def test_last_seq_counts_each_message_but_not_its_retry(db, synced):
+    assert db.execute("SELECT last_seq FROM rooms").fetchall() == [(len(SENT),)]
+
+
 def test_counting_a_check_mark_skips_the_message_before_it(synced):
     assert tuple(SENT[1:]) in screens(CountsItsCheckMark, synced)
 

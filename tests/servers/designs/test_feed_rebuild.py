@@ -5,17 +5,19 @@ gives the other steps in words, which `Feed` follows.
 """
 
 import asyncio
+from contextlib import suppress
 from itertools import combinations
 
 import pytest
 from listings import listing
 from pasting import paste
 from real_stores import real  # noqa: F401
-from redis import Redis
+from redis import Redis, RedisError
 from redis.asyncio import Redis as AsyncRedis
 from sql_sessions import db  # noqa: F401
 
 from locks_and_quorums.grading import open_task
+from locks_and_quorums.servers.redis_nodes import RedisNodes
 
 # ruff: noqa: F811  (a test's parameter names the imported fixture)
 
@@ -232,3 +234,67 @@ def test_a_lost_shard_needs_its_old_tombstones_too(db, real, since, is_back):
         list(feed.load())
 
     assert (30 in asyncio.run(read())) == is_back
+
+
+@pytest.fixture
+def failing(db, redis_program):
+    """Bob's feed and its Redis servers, whose replica has just been cut off."""
+    paste(db, listing("feed-answer-schema"))
+    with RedisNodes(replica=True) as nodes, nodes[0].client(timeout=30) as old:
+        feed = Feed(db, old)
+        list(feed.load())
+        assert old.wait(1, 20_000) == 1
+        nodes.cut()
+        yield feed, nodes
+
+
+@pytest.mark.parametrize(("is_stopped", "back"), [(True, []), (False, [29])])
+def test_reloading_tombstones_is_enough_only_once_the_old_primary_has_stopped(
+    db, failing, is_stopped, back
+):
+    (feed, nodes), confirmed = failing, []
+    (since,) = db.execute("SELECT now()").fetchone()
+
+    def delete(post):
+        mark = "UPDATE posts SET deleted = true, deleted_at = now() WHERE id = %s"
+        db.execute(mark, [post])
+        with suppress(RedisError):
+            feed.redis.set(f"deleted:{post}", 1)
+            confirmed.append(post)
+
+    delete(30)
+    if is_stopped:
+        nodes.kill(0)
+    nodes.promote()
+    with nodes[1].client(timeout=10) as new:
+        for (post,) in paste(db, listing("feed-recent-deletions"), since=since):
+            new.set(f"deleted:{post}", 1)
+        delete(29)  # by a service that still uses the old primary
+
+        assert 30 in confirmed
+        assert [post for post in confirmed if not new.exists(f"deleted:{post}")] == back
+
+
+@pytest.mark.parametrize("slow_turn", range(3))
+def test_a_rebuild_restores_what_a_failover_lost_behind_the_marker(failing, slow_turn):
+    feed, nodes = failing
+    slow = feed.rebuild()
+    next(slow)  # it reads now, and writes after the failover
+    list(feed.publish())
+    list(feed.follow_celebrity("Cal"))
+    nodes.kill(0)
+    nodes.promote()
+
+    with nodes[1].client(timeout=10) as new:
+
+        def contents():
+            return new.zscore(TIMELINE, NEW_POST), new.smembers("celebrities:Bob")
+
+        feed.redis = new
+        list(feed.load())
+        assert contents() == (None, set())
+        rebuild = feed.rebuild()
+        for turn in range(3):
+            next(slow if turn == slow_turn else rebuild, None)
+
+        assert contents() == (NEW_POST, {"Cal"})

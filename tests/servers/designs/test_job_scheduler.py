@@ -261,6 +261,28 @@ def test_a_paused_worker_loses_its_run(db, handlers):
     assert runs(db) == [("done", 2, "Bob's")]
 
 
+@pytest.mark.parametrize(
+    ("fence", "is_saved"), [("AND attempts = 1", True), ("", False)]
+)
+def test_a_paused_workers_fail_has_to_be_fenced_too(db, fence, is_saved):
+    exec(exercise.SOLUTION, code := {})
+    claim, finish = code["claim"], code["finish"]
+    fail = f"UPDATE runs SET available_at = now() + '1 s' WHERE id = 1 {fence}"
+    add_runs(db, 1)
+
+    async def scenario():
+        async with workers(db, 2) as (ann, bob):
+            assert await claim(ann) == (1, 1)
+            wait(db, 31)
+            assert await claim(bob) == (1, 2)
+            await ann.execute(fail)
+            wait(db, 2)
+            await claim(ann)
+            return await finish(bob, 1, 2, "Bob's")
+
+    assert asyncio.run(scenario()) == is_saved
+
+
 def test_a_poison_run_dies_after_three_attempts(db, handlers):
     claim, finish = handlers
     add_runs(db, 1)

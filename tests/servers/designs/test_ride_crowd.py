@@ -127,3 +127,14 @@ def test_reports_from_drivers_on_a_trip_starve_later_riders(
     matched, _ = empty_the_stadium(city, crowds=(30, 10))
 
     assert matched == 30 + later_riders
+
+
+def test_a_driver_is_found_where_she_was_until_she_is_removed_from_that_area(redis):
+    report, search = (each.split() for each in listing("ride-nearby").split("\n\n"))
+    redis.execute_command(*report)
+    redis.geoadd("drivers:oakland", [-122.23, 37.78, "Ann"])
+    assert redis.execute_command(*search) == ["Ann"]
+
+    redis.zrem("drivers:sf", "Ann")
+
+    assert redis.execute_command(*search) == []
