@@ -65,7 +65,7 @@ def test_a_submitted_exam_gains_and_grades_the_other_copys_answers(devices):
     carry(phone, laptop)
     carry(phone, laptop)
 
-    expect(laptop.open("quiz").title).to_have_text("3 of 8 correct")
+    expect(laptop.open("quiz").title).to_have_text("3 of 3 correct")
     logs = laptop.records("question")
     assert [
         [event["type"] for event in logs[each["id"]]["events"]]
@@ -99,7 +99,7 @@ def test_a_round_trip_has_no_conflicts(devices):
 
     assert laptop.records("conflict") == {}
     assert laptop.records("interview")["A1"]["draft"] == "second"
-    expect(laptop.open("quiz").title).to_have_text("5 of 8 correct")
+    expect(laptop.open("quiz").title).to_have_text("5 of 5 correct")
 
 
 def test_edits_on_both_are_offered_in_words(devices):
@@ -145,4 +145,4 @@ def test_a_quiz_that_an_earlier_release_displaced_is_joined_not_reopened(devices
     student.press("Add these answers")
 
     assert student.records("conflict") == {}
-    expect(student.open("quiz").title).to_have_text("2 of 8 correct")
+    expect(student.open("quiz").title).to_have_text("2 of 2 correct")

@@ -114,8 +114,23 @@ def test_the_full_quizs_report_offers_the_core_chapters_that_it_leaves_out(stude
     expect(note).to_have_count(0)
 
     student.page.locator(".st-history").get_by_role("button", name="Full").click()
-    expect(student.title).to_have_text("0 of 30 correct")
+    expect(student.title).to_have_text("0 of 1 correct")
     expect(note).to_have_count(0)
+
+
+def test_an_unfinished_quiz_is_scored_out_of_its_answers_everywhere(student):
+    page = student.open("quiz").page
+    student.start_quiz("B")
+    student.solve()
+    student.press("Check", "Next", "know", "Finish now")
+    score = re.compile(r"^(?=.*1 of 2)(?=.*5 unanswered)(?!.* of 7)", re.DOTALL)
+    for place in ".st-report", ".st-scores", ".st-today [data-kind=quiz]":
+        expect(page.locator(place)).to_contain_text(score)
+
+    student.press("another quiz", "Start quiz", "Finish now")
+    expect(student.title).to_have_text("No questions answered")
+    expect(page.locator(".st-history")).to_contain_text(score)
+    expect(student.open("progress").page.locator(".st-tiles")).to_contain_text(score)
 
 
 def test_each_other_option_has_a_fold_that_says_why_it_is_wrong(student):
@@ -148,7 +163,7 @@ def test_an_exam_withholds_feedback_until_time_runs_out(student):
     assert student.records("question") == {}
 
     student.set_day(12 / 1440)
-    expect(student.title).to_have_text("1 of 8 correct")
+    expect(student.title).to_have_text("1 of 3 correct")
     assert [len(q["events"]) for q in student.records("question").values()] == [1] * 3
 
 
@@ -175,7 +190,7 @@ def test_two_tabs_share_one_quiz(student, server):
     other.press("Next", "know")
     expect(student.page.locator(".sc-verdict[data-correct=false]")).to_be_visible()
     student.press("Finish now")
-    expect(other.title).to_have_text("1 of 7 correct")
+    expect(other.title).to_have_text("1 of 2 correct")
     assert [len(q["events"]) for q in other.records("question").values()] == [1, 1]
 
 
@@ -194,7 +209,8 @@ def test_a_quiz_keeps_a_question_that_changes_and_drops_a_retired_one(student, m
     student.solve()
     student.press("Check" if mode == "Practice" else "Next", "Finish now")
 
-    expect(student.title).to_have_text("2 of 7 correct")
+    expect(student.title).to_have_text("2 of 2 correct")
+    expect(student.page.locator(".st-report")).to_contain_text("5 unanswered")
     logged = {
         id: q["events"][0]["rev"] for id, q in student.records("question").items()
     }
@@ -211,7 +227,7 @@ def test_without_storage_each_page_says_so_and_the_quiz_works(student):
     student.start_quiz("C")
     student.solve()
     student.press("Check", "Finish now")
-    expect(student.title).to_have_text("1 of 8 correct")
+    expect(student.title).to_have_text("1 of 1 correct")
 
 
 def test_the_questions_load_when_a_quiz_starts_and_can_be_retried(student):

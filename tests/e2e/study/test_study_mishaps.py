@@ -111,7 +111,7 @@ def test_an_exam_that_ran_out_is_submitted_as_of_its_deadline(student, name):
     logs = student.open(name).records("question").values()
     deadline = time_of(0) + 12 * 60_000
     assert [[each["at"] for each in log["events"]] for log in logs] == [[deadline]] * 3
-    assert tiles(student) == ["0 of 8", "3"]
+    assert tiles(student) == ["0 of 3", "3"]
 
 
 def test_an_exam_runs_out_while_the_progress_page_is_open(student):
@@ -120,7 +120,7 @@ def test_an_exam_runs_out_while_the_progress_page_is_open(student):
     page = student.open("progress").page
     student.set_day(HOUR)
     page.evaluate("document.dispatchEvent(new Event('visibilitychange'))")
-    expect(page.locator(".st-tiles b").nth(1)).to_have_text("0 of 8")
+    expect(page.locator(".st-tiles b").nth(1)).to_have_text("0 of 1")
 
 
 def test_work_dated_in_the_future_counts_from_when_that_was_noticed(student):
@@ -134,7 +134,7 @@ def test_work_dated_in_the_future_counts_from_when_that_was_noticed(student):
     student.press("Discard")
     expect(student.open("review").title).to_contain_text("until tomorrow")
     student.set_day(1)
-    assert tiles(student) == ["0 of 8", "1"]
+    assert tiles(student) == ["0 of 1", "1"]
     assert student.records("question") == logged
 
     student.open("review").press("Start review")
@@ -144,7 +144,7 @@ def test_work_dated_in_the_future_counts_from_when_that_was_noticed(student):
     student.open("quiz").press("another quiz")
     student.start_quiz("B")
     student.press("know", "Finish now")
-    assert tiles(student)[0] == "0 of 7"
+    assert tiles(student)[0] == "0 of 1"
 
 
 def test_a_miss_counts_after_a_pass_that_is_dated_in_the_future(student):
@@ -254,7 +254,7 @@ def test_a_quiz_can_be_discarded_and_an_empty_one_is_no_score(student):
 
     student.start_quiz("B")
     student.press("Finish now")
-    assert tiles(student)[0] == "1 of 8"
+    assert tiles(student)[0] == "1 of 1"
     student.open("quiz").press("Delete this result")
     assert student.storage() == before
 
@@ -306,7 +306,7 @@ def test_a_printed_report_leaves_out_what_the_reader_knew(student):
     student.solve()
     student.press("Check", "Finish now")
     report = printed(page)
-    assert "1 of 8 correct" in report
+    assert "1 of 1 correct" in report
     assert "Your plan for today" in report
     assert "Unanswered (7)" not in report
     assert stem not in report

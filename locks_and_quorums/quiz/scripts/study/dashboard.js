@@ -5,7 +5,7 @@ import { MEASURES, isFull, onProgress } from "./completion.js";
 import { onNewDay } from "./days.js";
 import { drawMockScores } from "./mock-scores.js";
 import { planPanel } from "./plan-view.js";
-import { quizScore, savedQuizzes, withoutGuesses } from "./quiz-state.js";
+import { quizScore, savedQuizzes, scoreNote } from "./quiz-state.js";
 import { startTransfer } from "./transfer.js";
 import { createStage, el, redrawIfChanged, setChildren, viewTitle } from "./ui.js";
 import { drawWeakTopics } from "./weak-list.js";
@@ -40,7 +40,7 @@ export function startDashboard(root, catalog) {
     const tile = (value, label, note) => el("li", el("b", value), el("small", label), note && el("small", `(${note})`));
     const view = el("ul.st-tiles",
       tile(`${chapters.filter(({ complete }) => complete).length} of ${chapters.length}`, "Chapters fully practiced"),
-      tile(latest ? quizScore(latest) : "–", "Latest quiz score", latest && withoutGuesses(latest)),
+      tile(latest ? quizScore(latest) : "–", "Latest quiz score", latest && scoreNote(latest)),
       tile(String(weak.length), "Weak topics"));
     redrawIfChanged(totals, view.outerHTML, () => view);
   }

@@ -56,8 +56,8 @@ function despiteRightAnswers({ page }, { situation, histories }) {
   const about = situation.pages.find((each) => each.page === page);
   const least = about?.role === "core" ? "80%" : "half";
   return about?.isKeptByScore
-    ? `You got this right, but it may be luck, as you scored below ${least} without guesses.`
-    : "You got this right, but answered too few questions to skip it.";
+    ? `You got this right in the quiz, but it may be luck, as you scored below ${least} without guesses.`
+    : "You got this right in the quiz, but answered too few questions to skip it.";
 }
 
 /** @type {Reason} */

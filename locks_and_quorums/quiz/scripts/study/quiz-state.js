@@ -158,15 +158,18 @@ export const isDontKnow = (quiz, { id }) => byId(quiz.answers, id)?.answer.lengt
 export const isLuckyGuess = (quiz, { id }) => Boolean(byId(quiz.answers, id)?.right && byId(quiz.answers, id).guessed);
 
 export const countCorrect = (quiz, questions = quiz.questions) => questions.filter((each) => outcomeOf(quiz, each) === "correct").length;
-export const quizScore = (quiz, questions = quiz.questions) => `${countCorrect(quiz, questions)} of ${questions.length}`;
+/** @type {(quiz: object, questions?: object[]) => number} */
+export const countAnswered = (quiz, questions = quiz.questions) => questions.filter((each) => outcomeOf(quiz, each) !== "unanswered").length;
+export const quizScore = (quiz, questions = quiz.questions) => (countAnswered(quiz, questions) ? `${countCorrect(quiz, questions)} of ${countAnswered(quiz, questions)}` : "No score");
 /** @type {(quiz: object, questions?: object[]) => number} */
 export const countLuckyGuesses = (quiz, questions = quiz.questions) => questions.filter((each) => isLuckyGuess(quiz, each)).length;
 
 /**
- * Such as "23 without guesses", or "" if every correct answer counts.
+ * Such as "23 without guesses, 2 unanswered", or "" if the score says it all.
  * @type {(quiz: object, questions?: object[]) => string}
  */
-export function withoutGuesses(quiz, questions = quiz.questions) {
+export function scoreNote(quiz, questions = quiz.questions) {
   const guesses = countLuckyGuesses(quiz, questions);
-  return guesses ? `${countCorrect(quiz, questions) - guesses} without guesses` : "";
+  const unanswered = questions.length - countAnswered(quiz, questions);
+  return [guesses && `${countCorrect(quiz, questions) - guesses} without guesses`, unanswered && `${unanswered} unanswered`].filter(Boolean).join(", ");
 }
