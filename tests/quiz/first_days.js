@@ -1,7 +1,7 @@
 // How a reader's plan starts after their first quiz, at each length of day. It runs after
 // follow_plan.js, and uses its helpers. test_first_day.py describes a reader.
 /* global input, catalog, save, takeQuiz, follow, isoDay, currentDay, currentPlan */
-/* global LEAST_START_MINUTES, chooseWork, leftOutOf */
+/* global LEAST_START_MINUTES, draftFor, leftOutOf, isReading */
 
 /** @type {(day: number) => void} */
 function setDay(day) {
@@ -21,11 +21,23 @@ function firstPlanWithRoom(minutes) {
 }
 
 /** @type {(plan: object) => object} */
-function startOf({ situation, today, leftOut }) {
+function startOf({ situation, today, later, leftOut }) {
   const missed = situation.pages.filter(({ brief }) => brief?.misses);
   const read = today.flatMap(({ task }) => task?.page ?? []);
-  const unhurried = leftOutOf(chooseWork({ ...situation, isStarting: false }));
+  const unhurried = leftOutOf(draftFor({ ...situation, isStarting: false }));
+  const order = [...today, ...later.flatMap(({ items }) => items)].flatMap(
+    ({ task }) => (task && isReading(task) ? task.page : []),
+  );
+  const isKnown = (name) => situation.pages.find(({ page }) => page === name).isKnown;
   return {
+    canReadMiss: missed.some(
+      ({ brief, requires }) => !leftOut.includes(brief) && requires.every(isKnown),
+    ),
+    isInOrder: missed.every(
+      ({ page, requires }) =>
+        !read.includes(page) ||
+        requires.every((each) => order.indexOf(each) < order.indexOf(page)),
+    ),
     hasMiss: missed.some(({ page }) => read.includes(page)),
     hasGroundwork: missed.some(({ requires }) =>
       requires.some((page) => read.includes(page)),

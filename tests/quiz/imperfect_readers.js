@@ -125,18 +125,25 @@ function studyFor(reader, day) {
   return { rows, tomorrow, leftOut, counts, failed: reader.failed, ...more };
 }
 
-for (const reader of input.imperfect) {
+function setDate(days) {
+  const value = days === null ? "" : isoDay(currentDay() + days);
+  save("setting", "interview-date", { at: Date.now(), value });
+}
+
+function startStudying(reader) {
   localStorage.clear();
   reader.begun = {};
   setClock(0, 9);
-  const start = currentDay();
-  const setDate = (days) =>
-    save("setting", "interview-date", { at: Date.now(), value: isoDay(start + days) });
   save("setting", "minutes-per-day", { at: 1, value: String(reader.minutes) });
   setDate(reader.first);
   if (reader.missed) takeQuiz(reader.missed);
+}
+
+for (const reader of input.imperfect) {
+  startStudying(reader);
   const log = reader.effort.map((_, day) => {
-    if (day === reader.changeOn) setDate(reader.days);
+    setClock(day, 9);
+    if (day === reader.changeOn) setDate(reader.days - day);
     return studyFor(reader, day);
   });
   console.log(JSON.stringify(log));

@@ -59,6 +59,8 @@ def test_at_any_length_the_first_day_with_room_goes_toward_a_miss(starts):
     assert len(roomy) > len(starts) / 2
     for reader, start in roomy:
         assert start["hasMiss"] or start["hasGroundwork"], (reader, start)
+        assert start["hasMiss"] or not start["canReadMiss"], (reader, start)
+        assert start["isInOrder"], (reader, start)
 
 
 @pytest.mark.weekly

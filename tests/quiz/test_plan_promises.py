@@ -1,10 +1,11 @@
 """What the plan promises, for seeded readers who make mistakes and miss days.
 
 They get review questions and spoken answers wrong, and some move their interview.
-Answers in chapters and exercises pass.
+Answers in chapters and exercises pass. Some leave the plan in the middle of a day.
 """
 
 import os
+import re
 from collections import Counter
 from dataclasses import dataclass
 from itertools import pairwise
@@ -20,6 +21,10 @@ pytestmark = pytest.mark.slow
 READERS = int(os.environ.get("PLAN_READERS", "60"))
 READINGS = ("summary", "section", "lesson")
 MOCK_MINUTES = 45
+# See detours.js. A gain does work or adds time.
+GAINS = ["work ahead", "skip ahead", "review", "more minutes", "later date"]
+GAINS += ["early mock", "take advice"]
+CHANGES = ["fewer minutes", "other date", "no date", "other problems"]
 
 
 def make_reader(name, quiz):
@@ -60,6 +65,20 @@ def make_regular(name, quiz):
     return make_reader(name, quiz) | plan | {"missed": missed, "effort": [1] * 10}
 
 
+def make_restless(name, quiz):
+    """A reader who takes `detours` on one day, after a few of its items."""
+    random = Random(f"{name} detours")
+    reader = make_reader(name, quiz)
+    actions = random.choices([*GAINS, *CHANGES, "work ahead", "take advice"], k=4)
+    return reader | {
+        "first": None if random.random() < 0.2 else reader["days"],
+        "missed": random.sample(quiz, random.randint(3, 16)),
+        "leavesOn": min(reader["days"] - 3, random.choice([0, 0, 1, 1, 2, 4])),
+        "itemsFirst": random.choice([0, 2, 9]),
+        "detours": [(action, random.random()) for action in actions],
+    }
+
+
 @dataclass
 class Journey:
     reader: dict
@@ -85,9 +104,13 @@ def missed_in_paper(day):
 
 
 @pytest.fixture(scope="module")
-def journeys():
+def quiz():
     topics = study_data()["topics"]
-    quiz = {t["id"]: t["page"] for t in topics if t["inQuiz"] and t["id"][0] in "ABCD"}
+    return {t["id"]: t["page"] for t in topics if t["inQuiz"] and t["id"][0] in "ABCD"}
+
+
+@pytest.fixture(scope="module")
+def journeys(quiz):
     readers = [make_reader(f"1-{n}", list(quiz)) for n in range(READERS)]
     readers += [make_guesser(f"guess-{n}", list(quiz)) for n in range(READERS // 10)]
     readers += [make_regular(f"regular-{n}", list(quiz)) for n in range(READERS // 4)]
@@ -281,3 +304,78 @@ def test_tomorrow_is_rarely_changed_after_a_finished_day(journeys):
         if not {failure["page"] for failure in day["failed"]} & each.known
     ]
     assert sum(changed) / len(changed) < 0.1
+
+
+@pytest.fixture(scope="module")
+def detours(quiz):
+    """Each detour's `action`, with the plan `before` and `after` it."""
+    readers = [make_restless(f"restless-{n}", list(quiz)) for n in range(READERS)]
+    code = script("imperfect_readers.js") + script("detours.js")
+    steps = follow_plan(then=code, imperfect=[], restless=readers)
+    effective = {each["action"] for each in steps if each["before"] != each["after"]}
+    assert effective == {*GAINS, *CHANGES}
+    return steps
+
+
+def is_essential(task):
+    is_core = task["kind"] in READINGS and task["role"] == "core"
+    return is_core or task["kind"] in ("section", "paper")
+
+
+def is_chosen(task):
+    return task["kind"] == "design" and task["value"] > 0
+
+
+def planned(plan):
+    return [task for day in [plan["today"], *plan["later"]] for task in day]
+
+
+def test_work_or_more_time_pushes_nothing_important_out(detours):
+    for each in (step for step in detours if step["action"] in GAINS):
+        before, after = each["before"]["leftOut"], each["after"]["leftOut"]
+        had = {task["page"] for task in planned(each["before"])}
+        lost = [t for t in after if t not in before and t["page"] in had]
+        assert not list(filter(is_essential, lost)), each
+        # One chosen problem may give way to another, or to something essential.
+        gained = [t for t in before if t not in after]
+        if any(map(is_chosen, lost)):
+            assert any(is_chosen(t) or is_essential(t) for t in gained), each
+
+
+def test_what_would_fit_does_once_the_minutes_are_entered(detours):
+    advised = [each for each in detours if "advice" in each]
+    assert len(advised) > READERS / 6
+    for each in advised:
+        if "One would" in each["advice"]:
+            assert "mock" in [task["kind"] for task in planned(each["after"])], each
+        else:
+            label = re.split("[:.]", each["advice"])[0]
+            assert not any(label in line for line in each["after"]["lines"]), each
+
+
+def test_nothing_is_left_out_that_is_done_or_has_ample_room(detours):
+    for each in detours:
+        plan = each["after"]
+        # Nothing new starts on the last two days.
+        used = [sum(task["minutes"] for task in day) for day in plan["later"][:-2]]
+        room = plan["minutes"] - min(used, default=plan["minutes"])
+        for task in plan["leftOut"]:
+            assert not task["done"], each
+            if is_essential(task) or is_chosen(task):
+                assert room < max(plan["minutes"] / 2, task["minutes"] + 20), each
+
+
+def test_no_detour_brings_back_finished_work(detours):
+    for each in detours:
+        done = {task["id"] for task in each["before"]["today"] if task["done"]}
+        asked = {task["id"] for task in planned(each["after"]) if not task["done"]}
+        assert not done & asked, each
+
+
+def test_without_a_date_the_week_stays_full_after_a_detour(detours):
+    undated = [each for each in detours if not each["after"]["hasDate"]]
+    assert "work ahead" in [each["action"] for each in undated]
+    for each in undated:
+        assert not each["after"]["leftOut"], each
+        # At two hours a day, the course can run out within the week.
+        assert all(each["after"]["later"][:3]), each

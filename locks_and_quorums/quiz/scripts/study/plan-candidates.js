@@ -40,6 +40,12 @@ export const builtOn = ({ situation }, { requires }) =>
 /** @type {(draft: Draft, page: Page) => boolean} */
 export const isMet = (draft, { isCovered, brief, whole }) =>
   isCovered || isPlanned(draft, brief) || isPlanned(draft, whole);
+/**
+ * Whether a mock interview has been taken, or is among today's settled tasks.
+ * @type {(draft: Draft) => boolean}
+ */
+export const hasMetMock = (draft) =>
+  pagesToPlan(draft, "mock").some((page) => isMet({ ...draft, entries: [] }, page));
 /** @type {(draft: Draft, pages: Page[]) => boolean} */
 export const hasInFull = (draft, pages) =>
   pages.every(({ whole }) => !whole || isPlanned(draft, whole));
