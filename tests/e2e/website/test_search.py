@@ -279,6 +279,18 @@ def test_a_misspelling_says_what_was_searched_for_instead(results, page):
     )
 
 
+def test_a_respelling_links_to_the_matches_of_what_was_typed(results, page):
+    summary = page.locator("#search-summary")
+    results("sloppy quorom <a>")
+    expect(summary).to_contain_text(re.compile("every word.*quorom <a>.*quorum"))
+    expect(summary).not_to_contain_text("No results")
+
+    summary.get_by_role("link").click()
+    expect(summary).to_contain_text(re.compile(r"quorom <a>.*\d+ pages? with partial"))
+    expect(summary).not_to_contain_text("quorum")
+    expect(page.locator("#search-results mark").first).to_contain_text("loppy")
+
+
 def test_what_is_typed_is_no_markup_and_no_pattern(results, page):
     for typed in ("<img src=x>", '"(a+"', "count(*)", "\\"):
         results(typed.replace("+", "%2B"))
