@@ -1,11 +1,12 @@
 """An Explore cell reruns its experiment, and leaves a static result for the site."""
 
 import re
+import tracemalloc
 
 import pytest
 from authoring.normal_form import normalise
 from bs4 import BeautifulSoup
-from ipywidgets import FloatSlider, IntSlider, SelectionSlider, Widget
+from ipywidgets import Dropdown, FloatSlider, IntSlider, SelectionSlider, Widget
 from nbformat.v4 import new_code_cell, new_notebook, new_output
 
 from locks_and_quorums.figures.charts import Chart, VectorChart, new_axes
@@ -76,6 +77,31 @@ def test_controls_still_work_with_too_many_settings_to_preview(most, previewed):
     assert html.count("makes") == previewed
     assert "makes 6." in html
     assert "makes 14." in explorer.result.value
+
+
+@pytest.mark.parametrize("form", [list, dict])
+@pytest.mark.parametrize("control", [Dropdown, SelectionSlider])
+def test_a_preview_shows_labels_and_runs_their_values(control, form):
+    menu = control(options=form([("<Ten>", 10), ("No limit", None)]), index=1)
+    explorer = Explorer(lambda n: f"got {n!r}", n=menu, preview=True)
+
+    page = BeautifulSoup(explorer._repr_mimebundle_()[0]["text/html"], "html.parser")
+    blocks = [list(each.stripped_strings) for each in page.select(".xp-block")]
+    assert blocks == [["n = <Ten>", "got 10"], ["n = No limit", "got None"]]
+    assert page.select_one(".xp-blocks")["data-start"] == "1"
+
+
+def test_a_huge_sliders_values_are_not_listed():
+    slider = IntSlider(500, 0, 1_000_000)
+    tracemalloc.start()
+    try:
+        explorer = Explorer(lambda n: f"got {n}", n=slider, preview=True)
+        _, peak = tracemalloc.get_traced_memory()
+    finally:
+        tracemalloc.stop()
+
+    assert explorer.preview == "got 500"
+    assert peak < 5_000_000
 
 
 @pytest.mark.slow
