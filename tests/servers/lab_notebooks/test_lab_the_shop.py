@@ -25,6 +25,18 @@ READ_THEN_WRITE = SOLUTION.replace(
     '"UPDATE stock SET qty = qty + 1"',
     '"UPDATE stock SET qty = %s + 1", db.execute("SELECT qty FROM stock").fetchone()',
 )
+POLLING = """
+from psycopg.errors import LockNotAvailable, SerializationFailure
+def cancel(db, id):
+    for _ in range({attempts}):
+        with suppress(LockNotAvailable, SerializationFailure), db.transaction():
+            if db.execute({first!r}).rowcount == 0:
+                continue
+            update = "UPDATE orders SET status = 'canceled' WHERE status = 'pending'"
+            if db.execute(update + " AND id = %s", [id]).rowcount:
+                db.execute("UPDATE stock SET qty = qty + 1")
+            return
+"""
 CASES = {
     "displayed solution": (SOLUTION, "Correct."),
     "row lock": (CHECK_THEN_ACT.replace("%s", "%s FOR UPDATE", 1), "Correct."),
@@ -55,6 +67,24 @@ def test_a_solution_gets_its_verdict(lab, capsys, case):
     output = capsys.readouterr().out
     assert expected in output
     assert ("Correct." in output) == (expected == "Correct.")
+
+
+@pytest.mark.parametrize(
+    "first",
+    [
+        "SELECT FROM orders FOR UPDATE NOWAIT",
+        "SELECT FROM stock FOR UPDATE SKIP LOCKED",
+        "SET TRANSACTION ISOLATION LEVEL SERIALIZABLE",
+    ],
+)
+def test_a_cancellation_that_meets_a_conflict_has_to_try_again(lab, capsys, first):
+    def verdict(attempts):
+        exec(POLLING.format(first=first, attempts=attempts), lab)
+        lab["check"](lab["cancel"])
+        return capsys.readouterr().out.splitlines()[-1]
+
+    assert verdict(attempts=2).startswith("Correct.")
+    assert re.match("Not yet.*still pending", verdict(attempts=1))
 
 
 def test_sql_commits_only_what_it_prints(lab, capsys):
