@@ -6,6 +6,10 @@ from task_of_a_lab import definitions_of, source_of
 
 WELL = ("duplicate key", "missing table", "division by zero")
 ILL = ("statement timeout", "refused connection")
+OVERSIZED_KEY = (
+    "CREATE TABLE requests (key text PRIMARY KEY); INSERT INTO requests "
+    "SELECT string_agg(md5(n::text), '') FROM generate_series(1, 100) n"
+)
 
 
 def not_operational(error):
@@ -115,12 +119,16 @@ def test_a_failed_call_counts_as_sent_if_its_query_was(lab, capsys, work, sent):
     [
         ("SELECT 1 / 0", "DivisionByZero"),
         ("INSERT INTO orders VALUES (NULL)", "NotNullViolation"),
+        (OVERSIZED_KEY, "ProgramLimitExceeded"),
         *(
             (f"DO $$ BEGIN RAISE SQLSTATE '{code}'; END $$", error)
             for code, error in [
                 ("40P01", "DeadlockDetected"),
                 ("40001", "SerializationFailure"),
                 ("55P03", "LockNotAvailable"),
+                ("54001", "StatementTooComplex"),
+                ("54011", "TooManyColumns"),
+                ("54023", "TooManyArguments"),
             ]
         ),
     ],
