@@ -14,6 +14,9 @@ from typing import Any
 
 from locks_and_quorums.servers.postgres_server import PostgresServer
 
+from .steps import own_work
+
+WATCHING = "watch for lock waits"
 SETTINGS = {"deadlock_timeout": "1ms", "log_lock_waits": "on"}
 
 
@@ -29,10 +32,12 @@ class LockWaits:
         """Close the connection."""
         self._connection.close()
 
+    @own_work(WATCHING)
     def forget(self) -> None:
         """Empty the log, so that it shows only what happens next."""
         os.truncate(self._log, 0)
 
+    @own_work(WATCHING)
     def has_begun(self, pid: int) -> bool:
         """Return whether a process has started to wait, and is in no deadlock."""
         return f"process {pid} still waiting".encode() in self._log.read_bytes()
@@ -57,7 +62,8 @@ class LockWaits:
     @contextmanager
     def frozen(self, pid: int) -> Iterator[None]:
         """Keep a waiting process from continuing, even when it's granted the lock."""
-        os.kill(pid, signal.SIGSTOP)
+        with own_work(WATCHING):
+            os.kill(pid, signal.SIGSTOP)
         try:
             yield
         finally:

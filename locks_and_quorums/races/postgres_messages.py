@@ -40,6 +40,7 @@ async def read_message(stream: asyncio.StreamReader) -> Message:
 def own_statement(sql: str) -> list[Message]:
     """Run a statement under a name, which keeps the client's unnamed one intact."""
     return [
+        Message(b"C", b"Prace\0"),  # which an error would have left open
         Message(b"C", b"Srace\0"),
         Message(b"P", b"race\0" + sql.encode() + b"\0\0\0"),
         Message(b"B", b"race\0race\0" + bytes(6)),
@@ -59,6 +60,13 @@ def encode_startup(version: bytes, options: dict[str, str]) -> bytes:
 def error(text: str) -> Message:
     """Return an internal error, which no application retries."""
     return Message(b"E", b"SERROR\0VERROR\0CXX000\0M" + text.encode() + b"\0\0")
+
+
+def error_in(reply: Sequence[Message]) -> str:
+    """Return the text of a reply's error, or "" if it has none."""
+    parts = (part for kind, body in reply if kind == b"E" for part in body.split(b"\0"))
+    text = next((part[1:] for part in parts if part.startswith(b"M")), b"")
+    return text.decode(errors="replace")
 
 
 class Fields(BytesIO):
@@ -161,8 +169,7 @@ class Transcript:
             elif kind == b"C":
                 tag = fields.string()
             elif kind == b"E":
-                parts = {part[:1]: part[1:] for part in body.split(b"\0")}
-                return f"error: {parts[b'M'].decode(errors='replace')}"
+                return f"error: {error_in(messages)}"
         return self._rows(rows) or ("no rows" if tag == "SELECT 0" else tag)
 
     def _rows(self, rows: list[Fields]) -> str:

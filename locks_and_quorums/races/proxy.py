@@ -7,7 +7,7 @@ from collections.abc import Callable
 from contextlib import suppress
 from typing import TYPE_CHECKING
 
-from .steps import Step
+from .steps import OwnFailure, Step, own_work
 from .subscriptions import Subscription, Subscriptions
 
 if TYPE_CHECKING:
@@ -28,6 +28,7 @@ class Proxy:
         self.run: Run | None = None
         self.overheard: list[Step] | None = None  # the invariant's requests
         self.stale_read = ""  # the first statement that ran on an old snapshot
+        self.failure = ""  # the first in Race's own work since the check began
         self.subscriptions: Subscriptions | None = None  # during a check
         self.rewrite_login: Callable[[dict[str, str]], dict[str, str]] | None = None
         self.links: set[Link] = set()
@@ -66,6 +67,16 @@ class Proxy:
             logging.getLogger(__package__).warning(message)
         return message
 
+    def fail(self, failure: OwnFailure) -> None:
+        """End the check, even between runs, and even if the app hides the error."""
+        if self.run and self.run.has_given_up:
+            return  # abandoning a run cancels statements, which may be Race's own
+        self.failure = self.failure or str(failure)
+        if self.run:
+            self.run.give_up(self.failure)
+        elif not self.subscriptions:  # there is no check to report it
+            logging.getLogger(__package__).warning(failure)
+
     def _accept(
         self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter
     ) -> None:
@@ -100,6 +111,8 @@ class Link(ABC):
         try:
             with suppress(OSError, EOFError):
                 await self._serve()
+        except OwnFailure as failure:
+            self.proxy.fail(failure)
         except Exception as error:
             self.proxy.refuse(f"what a client sent ({error!r})")
         finally:
@@ -108,9 +121,10 @@ class Link(ABC):
             self.closed.set()
 
     async def _serve(self) -> None:
-        self.from_server, self.to_server = await asyncio.open_connection(
-            HOST, self.proxy.target
-        )
+        with own_work("connection to the server"):
+            self.from_server, self.to_server = await asyncio.open_connection(
+                HOST, self.proxy.target
+            )
         try:
             with suppress(OSError, EOFError):
                 await self.forward()

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from .proxy import CRASHED, POLL_SECONDS, TLS, TLS_HANDSHAKE, Link, Proxy
-from .steps import REDIS, Crashed, Request, short
+from .steps import REDIS, Crashed, OwnFailure, Request, short
 from .subscriptions import Subscription
 
 # Drivers send these when they like, and they touch no key.
@@ -94,16 +94,22 @@ class RedisLink(Link):
         return await self._pushed_after(data)
 
     async def _pushed_after(self, data: bytes) -> bytes:
-        """Send a command with any number of replies, and a PING to mark their end."""
+        """Send a command with any number of replies, and a PING to mark their end.
+
+        If the user may not PING, that error marks the end just as well.
+        """
         self.to_server.write(data + b"PING race\r\n")
-        pushed = b""
+        pushed, answered = b"", not data
         while True:
             reply, value = await read_value(self.from_server)
-            if value in (b"race", [b"pong", b"race"]):
+            is_error = reply.startswith(b"-")
+            if value in (b"race", [b"pong", b"race"]) or (answered and is_error):
                 return pushed
             pushed += reply
-            if isinstance(value, list) and value[0].endswith(b"unsubscribe"):
-                command = text_of(value[0]).upper().replace("UN", "")
+            kind = value[0] if isinstance(value, list) else b""
+            answered |= not kind.endswith(b"message")
+            if kind.endswith(b"unsubscribe"):
+                command = text_of(kind).upper().replace("UN", "")
                 self.subscriptions.discard(Subscription(command, value[1]))
 
     async def _block(self, data: bytes, name: str) -> bytes:
@@ -121,15 +127,13 @@ class RedisLink(Link):
 
     async def _handle(self, data: bytes, name: str, words: list[bytes]) -> bytes:
         queued = self._queued
-        if name in ("MULTI", "EXEC", "DISCARD"):
-            self._queued = [] if name == "MULTI" else None
-        elif queued is not None:
+        if name == "EXEC":
+            self._queued = None
+        elif queued is not None and name not in ("MULTI", "DISCARD"):
             queued.append(words)
             return (await self._exchange(data))[0]
-        if name == "SELECT" and words[-1].isdigit():
-            self._database = int(words[-1])
         if name in HOUSEKEEPING:
-            return (await self._exchange(data))[0]
+            return await self._pass_on(data, name, words)
         commands = [words] if queued is None else [[b"MULTI"], *queued, words]
         if self.proxy.run:
             return await self._take_turn(data, name, commands)
@@ -137,6 +141,22 @@ class RedisLink(Link):
         if not reply.startswith(b"-NOSCRIPT"):
             self.proxy.overhear(REDIS, name, _text(commands))
         return reply
+
+    async def _pass_on(self, data: bytes, name: str, words: list[bytes]) -> bytes:
+        """Send a command that is no step, and note its effect unless it's refused."""
+        reply = (await self._exchange(data))[0]
+        if reply.startswith(b"-"):
+            return reply
+        if name in ("MULTI", "DISCARD"):
+            self._queued = [] if name == "MULTI" else None
+        elif name == "SELECT":
+            self._database = int(words[-1])
+        return reply
+
+    async def _discard(self) -> None:
+        reply, value = await self._exchange(b"DISCARD\r\n")
+        if reply.startswith(b"-"):  # raising closes the connection, which ends MULTI
+            raise OwnFailure("`DISCARD` on the app's connection", value)
 
     async def _take_turn(
         self, data: bytes, name: str, commands: list[list[bytes]]
@@ -148,8 +168,8 @@ class RedisLink(Link):
         try:
             step = await run.turn(self, request)
         except Crashed:
-            if name == "EXEC":
-                await self._exchange(b"DISCARD\r\n")
+            if commands[0] == [b"MULTI"]:
+                await self._discard()
             return f"-ERR {CRASHED}\r\n".encode()
         reply, value = await self._exchange(data)
         step.answer = shown(value)

@@ -79,7 +79,8 @@ class Search:
                 self._sessions = self._servers.sessions(self._options.timeout)
                 self._subscriptions = self._servers.subscriptions(cleanup)
                 try:
-                    return self._with_notes(await self._conclude())
+                    with self._servers.reporting_failures():
+                        return self._with_notes(await self._conclude())
                 finally:
                     with suppress(Inconclusive):  # the verdict matters more
                         await self._restore()
@@ -212,7 +213,8 @@ class Search:
         faults: int,
         with_places: bool = False,
     ) -> Outcome:
-        await self._restore()
+        with self._servers.reporting_failures():
+            await self._restore()
         try:
             run = await self._play(choose, faults, with_places)
             with self._servers.overhearing() as reads, refreshing_orm_objects():

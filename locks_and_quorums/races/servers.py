@@ -105,6 +105,8 @@ class Servers:
         """Take a snapshot of each server that is running, and start no other."""
         self._saved, self._refusal = True, ""
         cleanup.callback(setattr, self, "_saved", False)
+        for proxy in self.proxies.values():
+            proxy.failure = ""
         snapshots: list[PostgresSnapshot | RedisSnapshot] = []
         if POSTGRES in self.proxies:
             snapshots.append(PostgresSnapshot(self.postgres, timeout, cleanup))
@@ -146,6 +148,16 @@ class Servers:
         """Raise Inconclusive if a server was refused, even if the app hid the error."""
         if self._refusal:
             raise Inconclusive(self._refusal)
+
+    @contextmanager
+    def reporting_failures(self) -> Iterator[None]:
+        """Raise Inconclusive if Race's own work has failed, whatever that led to."""
+        try:
+            yield
+        finally:
+            for proxy in self.proxies.values():
+                if proxy.failure:
+                    raise Inconclusive(proxy.failure)
 
     def _start(self, sandbox: AnySandbox) -> AnySandbox:
         if not self.hides_settings:

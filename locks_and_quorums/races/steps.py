@@ -1,5 +1,7 @@
 """What the proxy, the scheduler and the verdict know about a run."""
 
+from collections.abc import Iterator
+from contextlib import contextmanager
 from dataclasses import dataclass, field
 
 POSTGRES, REDIS = "PostgreSQL", "Redis"
@@ -9,6 +11,24 @@ START = "start"  # the kind of choice that runs a caller up to its first request
 
 class Inconclusive(Exception):
     """The check can't reach a verdict. The message says why."""
+
+
+class OwnFailure(Inconclusive):
+    """Something failed that the application didn't ask for."""
+
+    def __init__(self, work: str, reason: object) -> None:
+        super().__init__(
+            f"Race's own {work} failed ({reason}), so it can't judge the callers."
+        )
+
+
+@contextmanager
+def own_work(work: str) -> Iterator[None]:
+    """Keep an error of Race's from being taken for a client that has hung up."""
+    try:
+        yield
+    except Exception as error:
+        raise OwnFailure(work, error) from error
 
 
 class Crashed(Exception):

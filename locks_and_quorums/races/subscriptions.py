@@ -11,7 +11,7 @@ from typing import Any, NamedTuple
 import psycopg
 import redis
 
-from .steps import POSTGRES, REDIS, Inconclusive, short
+from .steps import POSTGRES, REDIS, Inconclusive, own_work, short
 
 PUBLISHED = (
     "A run published a message to `{}`, which a client had subscribed to. Race can't "
@@ -45,6 +45,7 @@ class Subscriptions:
         """Return whether Redis counts Race among its subscribers."""
         return self._subscriber is not None
 
+    @own_work("copy of a subscription")
     def add(self, subscription: Subscription) -> None:
         """Subscribe too, and return once that has taken effect."""
         command, channel, database = subscription
