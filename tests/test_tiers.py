@@ -13,7 +13,7 @@ from tiers import NOT_WEEKLY, SLOW, WEEKLY, markers_for
     [
         ("tests/test_new.py::test_it", [], [], ()),
         ("book/quorums.ipynb::Cell 1", [], [], ()),
-        ("book/lab-two-leaders.ipynb::Cell 1", [], [], ("slow",)),
+        ("tests/servers/lab_notebooks/test_lab_a_new.py::test_it", [], [], ("slow",)),
         ("tests/test_new.py::test_it", [], ["site"], ("slow",)),
         ("tests/test_new.py::test_it", ["weekly"], [], ("slow", "weekly")),
         ("tests/e2e/test_new.py::test_it[Chromium]", [], [], ("slow",)),
@@ -35,8 +35,7 @@ def test_a_new_test_gets_a_tier(name, marked, fixtures, expected):
 def test_no_rule_outlives_its_tests():
     for rule in SLOW + WEEKLY + NOT_WEEKLY:
         path, _, function = rule.partition("::")
-        folder = ROOT if path.startswith("book/") else ROOT / "tests"
-        files = list(folder.glob(f"{path}*"))
+        files = list((ROOT / "tests").glob(f"{path}*"))
 
         assert files, rule
         assert not function or f"def {function}" in files[0].read_text("utf-8"), rule

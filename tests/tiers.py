@@ -2,7 +2,7 @@
 
 A test is quick unless a marker or a rule here says otherwise. `slow` keeps it out of
 `make test`, and `weekly` out of `make test-ci` too. Each rule is the start of a test's
-ID, after `tests/`.
+ID, after `tests/`. The labs' notebooks are marked in `tools/harness/selection.py`.
 """
 
 import re
@@ -11,7 +11,6 @@ SLOW = (
     # These need a browser, a server or an installation.
     "e2e/",
     "servers/",
-    "book/lab-",
     "cli/test_installed.py",
     "entrances/",
     # These start Pyodide, kernels, other processes or small Sphinx builds.
@@ -108,14 +107,8 @@ WEEKLY = (
     "e2e/jupyter/test_hub.py",
     "e2e/jupyter/test_questions_and_figures.py",
     "e2e/jupyter/test_workbench_notebook.py",
-    # Variations on the labs, and recordings and measurements made again.
+    # Failovers, and recordings and measurements made again.
     "servers/claims/test_failover_claims.py",
-    "servers/lab_notebooks/test_lab_a_",
-    "servers/lab_notebooks/test_lab_how_",
-    "servers/lab_notebooks/test_lab_one_",
-    "servers/lab_notebooks/test_lab_re",
-    "servers/lab_notebooks/test_lab_split_",
-    "servers/lab_notebooks/test_lab_two_",
     "servers/designs/test_model_against_race.py",
     "servers/test_recorded_redlock.py",
     "servers/test_recordings_anew.py",

@@ -89,6 +89,12 @@ def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool 
     return _matches(collection_path, config, *patterns) or None  # False would overrule
 
 
+def pytest_itemcollected(item: pytest.Item) -> None:
+    """Mark the labs as slow here, because `pytest book` loads no conftest."""
+    if _matches(item.path, item.config, LABS):
+        item.add_marker("slow")
+
+
 def pytest_collection_modifyitems(
     config: pytest.Config, items: list[pytest.Item]
 ) -> None:

@@ -4,6 +4,8 @@ import psycopg
 import pytest
 from task_of_a_lab import definitions_of, source_of
 
+pytestmark = pytest.mark.weekly
+
 WELL = ("duplicate key", "missing table", "division by zero")
 ILL = ("statement timeout", "refused connection")
 OVERSIZED_KEY = (

@@ -5,6 +5,8 @@ from task_of_a_lab import definitions_of
 
 from locks_and_quorums.servers.etcd_client import EtcdUnavailable, coded
 
+pytestmark = pytest.mark.weekly
+
 LATE = "Delayed request: {} after Ann's write, {} at the end\n"
 LOST = "Lost response: {} at the end\n"
 STARTER = (

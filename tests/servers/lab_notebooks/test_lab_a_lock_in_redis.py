@@ -4,6 +4,8 @@ import pytest
 from listings import assigned_value, listing
 from task_of_a_lab import definitions_of
 
+pytestmark = pytest.mark.weekly
+
 RIGHT = [
     "content = %(seen)s",
     assigned_value(listing("version-check-solution")),

@@ -3,6 +3,8 @@
 import pytest
 from task_of_a_lab import definitions_of
 
+pytestmark = pytest.mark.weekly
+
 RIGHT = "Correct."
 LATE = "Not yet. Requests still fail"
 NOBODY = "Not yet. Requests fail even before"

@@ -5,6 +5,8 @@ from task_of_a_lab import definitions_of
 
 from locks_and_quorums.servers.etcd_client import EtcdRejected
 
+pytestmark = pytest.mark.weekly
+
 ACCUSED = "Not yet. Your rule rejects a valid history.\n"
 MISSED = "Not yet. Your rule accepts a buggy store's history.\n"
 STARTER = f"""etcd: Bob's read() → 80 is a violation

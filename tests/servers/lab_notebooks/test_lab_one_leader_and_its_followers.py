@@ -4,6 +4,8 @@ import pytest
 from listings import assigned_value, listing
 from task_of_a_lab import definitions_of
 
+pytestmark = pytest.mark.weekly
+
 BOTH = "replica_1, replica_2"
 RIGHT = [
     (assigned_value(listing("quorum-commit-solution")), "on"),

@@ -5,6 +5,8 @@ from listings import assigned_value, listing
 from redis.exceptions import ResponseError
 from task_of_a_lab import definitions_of
 
+pytestmark = pytest.mark.weekly
+
 THREE = [1, 2, 3]
 APPENDONLY = assigned_value(listing("appendonly-solution"))
 APPENDFSYNC = assigned_value(listing("appendfsync-solution"))

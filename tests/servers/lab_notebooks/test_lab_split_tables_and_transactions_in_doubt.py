@@ -8,6 +8,8 @@ from task_of_a_lab import definitions_of
 
 from locks_and_quorums.servers.waiting import wait_until
 
+pytestmark = pytest.mark.weekly
+
 RIGHT = {
     "follow who has committed": lambda shop, depot: (
         "COMMIT" if "committed" in (shop, depot) else "ROLLBACK"

@@ -6,6 +6,8 @@ from task_of_a_lab import definitions_of
 
 from locks_and_quorums.recordings.transcripts import output_of
 
+pytestmark = pytest.mark.weekly
+
 ODD = assigned_value(listing("europe-sequence-solution"))
 EVEN = assigned_value(listing("america-sequence-solution"))
 SAME = "START 1 INCREMENT 1"
