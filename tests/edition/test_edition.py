@@ -10,6 +10,7 @@ import nbformat
 import pytest
 from bs4 import BeautifulSoup
 from building import ROOT
+from chapter_models import CHAPTERS
 from markdown_it import MarkdownIt
 
 from locks_and_quorums.edition import write_edition
@@ -57,6 +58,15 @@ def test_an_exercise_follows_a_note_on_its_time(edition):
     sources = [cell.source for cell in edition["design-ticket-booking.ipynb"].cells]
     task = next(n for n, text in enumerate(sources) if text.startswith("%%task"))
     assert f"{exercise_minutes(sources[task])} minutes" in sources[task - 1]
+
+
+def test_a_models_suggested_changes_say_which_cells_to_rerun(edition):
+    for name in LESSONS:
+        has_changes = name.removesuffix(".ipynb") in CHAPTERS
+        page = rendered(edition[name].cells)
+        notes = [each.get_text() for each in page.select("ol + blockquote")]
+
+        assert sum("rerun" in note for note in notes) == has_changes, name
 
 
 def test_every_notebook_is_valid_and_has_not_run_and_has_no_myst(folder, edition):
