@@ -47,8 +47,11 @@ def reject_lost_space(
             return False
         return True
 
-    if joined and accepts("{} {}") and not accepts("AS {}{}"):
-        raise Rejected(lost_space(*next(iter(joined.values()))))
+    # A subquery that has lost its FROM to an alias reads the outer statement's row.
+    has_subquery = "select" in map(str.lower, words[1:])
+    lost = [x for x in joined.values() if not (has_subquery and x[0].lower() == "from")]
+    if lost and accepts("{} {}") and not accepts("AS {}{}"):
+        raise Rejected(lost_space(*lost[0]))
 
 
 def _halves(word: str, pieces: set[str]) -> tuple[str, str] | None:

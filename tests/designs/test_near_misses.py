@@ -137,6 +137,7 @@ def test_another_valid_script_is_not_called_wrong(script):
         ("redis.zadd('z', dict(a=1), nx={}, gt=True)", True, False, "`nx` and `gt`"),
         ("redis.set('k', 1, ex=5, keepttl={})", True, False, "`ex` and `keepttl`"),
         ("redis.set('k', 1, nx=True, ex={})", 0, 1, "positive"),
+        ("redis.set('k', 1, ex=5, px={})", 0, None, "`ex` and `px`"),
         ("redis.expire('k', {})", 1.5, 1, "an int"),
         ("db.fetch('SELECT (id, {}) FROM t', 1)", "$1", "$1::int", "type of $1"),
         ("db.fetch('SELECT max(n) FROM t ORDER BY {}')", "n", 1, "GROUP BY"),
@@ -155,6 +156,7 @@ def test_a_call_that_the_server_or_its_driver_refuses(code, wrong, right, words)
     [
         ("db.fetch('SELECT n FROM t ORDER BY {}')", "(n, id)", "n, id"),
         ("db.fetch('SELECT CASE {} ELSE 1 END')", "", "WHEN true THEN 2"),
+        ("db.fetch('SELECT (id, n) = ($1, {}) FROM t', 1)", "$1", 5),
         ("redis.expire('k', {})", "'30'", 30),
     ],
 )

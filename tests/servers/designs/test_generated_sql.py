@@ -93,7 +93,7 @@ def test_statements_that_have_lost_a_space(runner, db, share):
         ("(-n + 9, key, 'a', NULL, (id, ok))", AGREED),
         ("(id, n) = (1, 1, 1)", BOTH_REFUSE),
         ("(id, n) > (1, 1)", NOT_MODELED),
-        ("n * 2 - 1, n > 1 IS FALSE", AGREED),
+        ("n * 2 - 1, n > 1 IS FALSE, ok::text", AGREED),
         ("(big + 3000000000)::int", AGREED),
     ],
 )
