@@ -10,6 +10,7 @@ from pasting import paste
 from locks_and_quorums.servers.waiting import wait_until
 
 BLOCKED = "SELECT cardinality(pg_blocking_pids(%s)) > 0"
+WAITING = "SELECT pid, backend_xid FROM pg_stat_activity WHERE wait_event = 'SyncRep'"
 
 
 @pytest.fixture
@@ -40,6 +41,16 @@ def race(server, db):
             return first, second.result()
 
         yield run
+
+
+def waits(server, request):
+    """Return whether the request blocks on the standby, rather than finishing."""
+    with server.connect(autocommit=True) as monitor:
+        wait_until(
+            lambda: request.done() or monitor.execute(WAITING).fetchone(),
+            "the request to finish or wait for the standby",
+        )
+    return not request.done()
 
 
 def create(db, table, columns, *values):

@@ -5,6 +5,7 @@ payment services in words, which `Shop` follows, and prints how a saga gives up.
 """
 
 import asyncio
+from concurrent.futures import ThreadPoolExecutor
 from functools import partial
 from types import SimpleNamespace
 
@@ -14,7 +15,9 @@ from listings import listing
 from pasting import paste
 from payment_provider import Cards, Stripe
 from psycopg.rows import dict_row
-from sql_sessions import db, race  # noqa: F401
+from sql_sessions import WAITING, db, race, waits  # noqa: F401
+
+from locks_and_quorums.servers.postgres import PostgresCluster
 
 # ruff: noqa: F811  (a test's parameter names the imported fixture)
 
@@ -29,17 +32,22 @@ CONFIRMED, CANCELED = ("confirmed", 1, 1, 1), ("canceled", 0, 0, 0)
 
 
 class Shop:
-    """Ann's order is pending, and Bob has reserved the only lamp."""
+    """The services' steps, on one connection."""
 
-    def __init__(self, db, payment, saves_sold_out):
+    def __init__(self, db, payment="succeeded", saves_sold_out=True, lock="FOR UPDATE"):
         self.db, self.stripe, self.saves_sold_out = db, Stripe(payment), saves_sold_out
-        self.bob_has_the_lamp = True
-        db.execute(RESET)
+        self.lock = lock
+
+    def save_order(self):
         request = {"user": 1, "key": "k1", "item": "lamp", "shown_price": 2000}
-        with db.transaction(), db.cursor(row_factory=dict_row) as cursor:
-            paste(db, listing("checkout-price"), **request)
-            cursor.execute("UPDATE orders SET card = 'visa' RETURNING *")
-            self.order = cursor.fetchone()
+        with self.db.transaction():
+            paste(self.db, listing("checkout-price"), **request)
+            self.db.execute("UPDATE orders SET card = 'visa'")
+
+    def find_order(self):
+        pending = f"SELECT * FROM orders WHERE status = 'pending' {self.lock}"
+        with self.db.cursor(row_factory=dict_row) as cursor:
+            return cursor.execute(pending).fetchone()
 
     def ask(self, sql, *arguments):
         return self.db.execute(sql, arguments).fetchone()[0]
@@ -47,7 +55,7 @@ class Shop:
     def claim(self, key):
         """Return a step's saved answer, or None if it has none yet."""
         self.db.execute("INSERT INTO steps VALUES (%s) ON CONFLICT DO NOTHING", [key])
-        return self.ask("SELECT answer FROM steps WHERE key = %s FOR UPDATE", key)
+        return self.ask(f"SELECT answer FROM steps WHERE key = %s {self.lock}", key)
 
     def save(self, key, answer):
         self.db.execute("UPDATE steps SET answer = %s WHERE key = %s", [answer, key])
@@ -91,6 +99,17 @@ class Shop:
 
     def confirm_and_ship(self):
         paste(self.db, listing("outbox"))
+
+
+class BusyShop(Shop):
+    """Ann's order is pending, and Bob has reserved the only lamp."""
+
+    def __init__(self, db, payment, saves_sold_out):
+        super().__init__(db, payment, saves_sold_out)
+        self.bob_has_the_lamp = True
+        db.execute(RESET)
+        self.save_order()
+        self.order = self.find_order()
 
     def decline_bob(self):
         self.release("2:k1:release", None)
@@ -159,10 +178,14 @@ def outcomes(new_shop, recovery="reserve"):
     return found
 
 
-@pytest.fixture
-def tables(db):
+def create_tables(db):
     paste(db, listing("outbox-tables") + SERVICES)
     db.execute(f"CREATE TABLE {listing('saga-steps')}")
+
+
+@pytest.fixture
+def tables(db):
+    create_tables(db)
 
 
 @pytest.mark.parametrize(
@@ -172,13 +195,13 @@ def tables(db):
 def test_an_order_gets_everything_once_or_nothing(
     db, tables, recovery, payment, expected
 ):
-    found = outcomes(lambda: Shop(db, payment, saves_sold_out=True), recovery)
+    found = outcomes(lambda: BusyShop(db, payment, saves_sold_out=True), recovery)
 
     assert found == expected
 
 
 def test_giving_up_on_a_reserved_lamp_charges_for_a_canceled_order(db, tables):
-    shop = partial(Shop, db, "succeeded", saves_sold_out=True)
+    shop = partial(BusyShop, db, "succeeded", saves_sold_out=True)
 
     assert ("canceled", 0, 1, 0) in outcomes(shop, "release_and_give_up")
 
@@ -192,6 +215,69 @@ def test_giving_up_waits_for_a_reservation_in_progress_and_follows_it(tables, ra
 
 
 def test_rolling_back_on_sold_out_charges_for_a_canceled_order(db, tables):
-    found = outcomes(lambda: Shop(db, "succeeded", saves_sold_out=False))
+    found = outcomes(lambda: BusyShop(db, "succeeded", saves_sold_out=False))
 
     assert ("canceled", 1, 1, 0) in found
+
+
+def recover(orders, inventory, payments):
+    """Run the recovery job once."""
+    if row := orders.find_order():
+        names = {"inventory": inventory, "payments": payments}
+        exec(listing("saga"), names)
+        endings = {"cancel": orders.cancel, "confirm_and_ship": orders.confirm_and_ship}
+        names["run_saga"](SimpleNamespace(**row, **endings))
+
+
+@pytest.mark.parametrize(
+    ("failing", "lock", "expected"),
+    [
+        ("orders", "FOR UPDATE", (None, 0, 0, 0)),
+        ("orders", "", (None, 1, 1, 0)),
+        ("inventory", "FOR UPDATE", CONFIRMED),
+        ("inventory", "", ("confirmed", 0, 1, 1)),
+    ],
+)
+def test_only_a_rerun_that_locks_survives_a_services_failover(
+    db, failing, lock, expected
+):
+    shops = {name: Shop(db, lock=lock) for name in ("orders", "inventory", "payments")}
+    orders, inventory, payments = shops.values()
+
+    def checkout():
+        orders.save_order()
+        recover(**shops)
+
+    with (
+        ThreadPoolExecutor(1) as thread,
+        PostgresCluster(replicas=1, synchronous=True) as cluster,
+    ):
+        primary, (standby,) = cluster.leader, cluster.replicas
+        with primary.connect(autocommit=True) as shops[failing].db:
+            for each in (db, shops[failing].db):
+                create_tables(each)
+                each.execute(f"{RESET} UPDATE stock SET qty = 1")
+            standby.cut()
+            original = thread.submit(checkout)
+            assert waits(primary, original)
+            # A session that ends during its wait leaves its commit visible.
+            primary.ask(f"SELECT pg_terminate_backend(pid, 5000) FROM ({WAITING}) AS w")
+            assert isinstance(original.exception(30), psycopg.OperationalError)
+
+        with primary.connect(autocommit=True) as shops[failing].db:
+            rerun = thread.submit(recover, **shops)
+            blocked = waits(primary, rerun)
+            primary.kill()
+            assert bool(rerun.exception(30)) == blocked
+
+        standby.promote()
+        with standby.connect(autocommit=True) as shops[failing].db:
+            recover(**shops)
+            outcome = (
+                orders.ask("SELECT max(status) FROM orders"),
+                1 - inventory.ask("SELECT qty FROM stock"),
+                len(payments.stripe.intents),
+                orders.ask("SELECT count(*) FROM outbox"),
+            )
+
+    assert outcome == expected

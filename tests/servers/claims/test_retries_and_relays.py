@@ -14,13 +14,13 @@ import pytest
 from listings import listing
 from pasting import statements
 from psycopg.errors import InsufficientPrivilege
+from sql_sessions import WAITING, waits
 
 from locks_and_quorums.grading import open_task
 from locks_and_quorums.servers.postgres import PostgresCluster
 from locks_and_quorums.servers.waiting import wait_until
 from locks_and_quorums.topics.atomic_updates import exercise_buy_with_credit
 
-WAITING = "SELECT pid, backend_xid FROM pg_stat_activity WHERE wait_event = 'SyncRep'"
 LOCK_ORDER = "SELECT * FROM orders FOR UPDATE"
 
 
@@ -52,16 +52,6 @@ def start():
     threads = ThreadPoolExecutor()
     yield lambda server, handler: threads.submit(asyncio.run, call(server, handler))
     threads.shutdown(wait=False)  # after a failure, one may still wait for the link
-
-
-def waits(server, request):
-    """Return whether the request blocks on the standby, rather than finishing."""
-    with server.connect(autocommit=True) as monitor:
-        wait_until(
-            lambda: request.done() or monitor.execute(WAITING).fetchone(),
-            "the request to finish or wait for the standby",
-        )
-    return not request.done()
 
 
 def interrupt(server, request):
