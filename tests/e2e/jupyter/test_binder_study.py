@@ -212,6 +212,7 @@ def move_progress(source, destination, folder):
 @pytest.mark.smoke
 def test_progress_moves_to_the_site_and_back(lab, context, server, tmp_path):
     def expect_the_same_progress():
+        expect(site.locator(".st-left-out")).to_have_attribute("aria-busy", "false")
         for part in ".st-plan", ".st-tiles", ".st-weak":
             expect(plan.locator(part)).to_have_text(site.locator(part).text_content())
         assert rows(plan) == rows(site)
