@@ -268,7 +268,11 @@ class Rest:
 
 
 def test_a_loop_without_end_is_stopped_within_a_second(cells):
-    cells.take(COUNT, "print('before')\nwhile True: pass")
+    # WebKit's hardest case: optimized code, and a loop that seldom leaves WebAssembly.
+    cells.take(COUNT, "for _ in range(3_000_000): pass")
+    assert cells.run(COUNT).startswith("Done")
+    cells.reset()
+    cells.take(COUNT, "print('before')\nwhile True: sorted(range(100_000))")
     cells.press(COUNT)
     cells.wait(COUNT, "Running… ")
 
