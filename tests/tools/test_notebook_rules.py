@@ -124,6 +124,7 @@ ERROR = new_output("error", ename="ValueError", evalue="no", traceback=["no"])
         (outputs.nothing_is_of_one_machine, [code("1", printed("/tmp/x"))], "/tmp/x"),
         (prose.links_lead_to_pages, [new_markdown_cell("[a](none.md#b)")], "none.md"),
         (prose.prices_are_kept_apart, [new_markdown_cell(r"\$5 or \$6")], "$5 or $6"),
+        (prose.no_formula_crosses_a_comment, [new_markdown_cell("$5 <!--$5-->")], "$5"),
         (cells.imports_are_plain, [code("from math import *")], "import *"),
         (cells.imports_are_plain, [code("sys.path.insert(0, '.')")], "sys.path"),
         (counts.counts_are_printed, [new_markdown_cell("In 4 of 7 orders")], "4 of 7"),
@@ -134,6 +135,23 @@ def test_the_rule_finds_the_fault(rule, faulty, words):
     broken = notebook(*faulty)
 
     assert any(words in problem for problem in rule(broken)), rule(broken)
+
+
+@pytest.mark.parametrize(
+    ("text", "problems"),
+    [
+        ("1. Put. <!-- shows: n5$ put -->\n2. Get. <!-- shows: n5$ get -->", 1),
+        ("<!-- n5$ put --> It takes $n$ steps.", 1),
+        ("<!-- n5$ put -->\n\n<!-- n5$ get -->", 0),
+        ("<!-- n4$ put n5$ get --> Next.", 0),
+        ("Pass `$1`. <!-- n5$ put --> Then `$2`.", 0),
+        (r"$a$ <!-- why --> $$b$$ <!-- why --> \$5 <!-- n5$ -->", 0),
+    ],
+)
+def test_dollar_signs_may_not_pair_across_a_comments_edge(text, problems):
+    page = notebook(new_markdown_cell(text))
+
+    assert len(prose.no_formula_crosses_a_comment(page)) == problems
 
 
 def test_a_notebook_without_a_title_is_found():

@@ -12,6 +12,9 @@ from locks_and_quorums.website.chapters.words import FENCED
 BOOK = Path(__file__).resolve().parents[3] / "book"
 LINK = re.compile(r"\]\(<?([^)>\s]+)>?\)")
 TWO_PRICES = re.compile(r"\$\d(?:[^<$]|<br\b)*\$\d+")
+CODE_SPAN = re.compile(r"(`+)[^\n]*?\1")
+# What JupyterLab sets aside before it parses the Markdown. A blank line ends it.
+FORMULA = re.compile(r"(\$\$?)(?:(?!\n\s*\n)[^$])+\1")
 
 
 def prose(notebook):
@@ -46,6 +49,20 @@ def prices_are_kept_apart(notebook: nbformat.NotebookNode) -> list[str]:
         for number, cell in enumerate(notebook.cells, 1)
         if cell.cell_type == "markdown" and "$" in cell.source
         for pair in TWO_PRICES.findall(code.sub("<code>", markdown.render(cell.source)))
+    ]
+
+
+def no_formula_crosses_a_comment(notebook: nbformat.NotebookNode) -> list[str]:
+    """JupyterLab pairs dollar signs in comments too, and so misses a comment's end."""
+    return [
+        f"cell {number}: JupyterLab would take {formula[0]!r} for mathematics; "
+        "remove the dollar sign from the comment"
+        for number, cell in enumerate(notebook.cells, 1)
+        if cell.cell_type == "markdown"
+        for formula in FORMULA.finditer(
+            CODE_SPAN.sub("``", FENCED.sub("", cell.source)).replace(r"\$", "")
+        )
+        if "<!--" in formula[0] or "-->" in formula[0]
     ]
 
 
