@@ -33,6 +33,7 @@ TOOL_PAGES = {
 }
 QUESTION = re.compile(r'<form class="sc-question"[^>]* data-question="(\w+)"')
 INTERVIEW_ANSWER = re.compile(r'<div data-usual="(\w+)"')
+HEADING = re.compile(r"#+ (.+)")
 COLUMNS = ("Chapter", "Simulation", "Exercise", "Questions")
 
 
@@ -83,6 +84,7 @@ def study_data() -> Json:
         "guides": design_guides(Path.cwd()),
         "chapters": [each for page in pages if (each := _chapter(page, questions))],
         "cells": {page.name: _link_targets(page) for page in pages},
+        "headings": {page.name: _headings(page) for page in pages if page.is_chapter},
     }
 
 
@@ -137,6 +139,17 @@ def _link_targets(page: Page) -> dict[str, str]:
     """Map anchors to cells. Without one, an open notebook would stay where it was."""
     top = {"": page.cells[0]["id"]} if page.cells else {}
     return top | page.anchors | _output_anchors(page)
+
+
+def _headings(page: Page) -> dict[str, str]:
+    """Map each cell that an anchor leads to, to the heading that it's under."""
+    headings, heading = {}, ""
+    for cell in page.cells:
+        if cell["cell_type"] == "markdown" and (found := HEADING.match(cell["source"])):
+            heading = plain(found[1])
+        if cell["id"] in page.anchors.values():
+            headings[cell["id"]] = heading
+    return headings
 
 
 def _output_anchors(page: Page) -> dict[str, str]:

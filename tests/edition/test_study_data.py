@@ -35,3 +35,15 @@ def test_every_link_of_the_plan_and_the_cheat_sheet_has_a_target():
         if page != "index":  # its questions are only asked on the site
             cell = data["cells"][page][anchor]
             assert cell in {each["id"] for each in pages[page].cells}
+
+
+def test_a_route_can_name_the_section_of_each_question_in_a_chapter():
+    data = study_data()
+
+    def heading(page, anchor):
+        return data["headings"][page][data["cells"][page][anchor]]
+
+    chapters = {each["page"] for each in data["chapters"]}
+    questions = [each for each in data["questions"] if each["page"] in chapters]
+    assert all(heading(each["page"], each["anchor"]) for each in questions)
+    assert heading("quorums", "run-it-yourself") == "Run it yourself"

@@ -77,6 +77,9 @@ def faults(page, rules):
 def test_the_second_engine_finds_nothing(page, server, rules, name, size):
     page.set_viewport_size(dict(zip(("width", "height"), size, strict=True)))
     page.goto(f"{server}/{name}.html")
+    if name == "book/progress":
+        # In the closed fold, its boxes are invisible, but lie under the tasks' boxes.
+        page.locator(".st-plan summary", has_text="Choose design problems").click()
     # The engine examines what a closed fold holds, but can't read its text.
     folds = page.locator("article details:has(fieldset, figure)")
     folds.evaluate_all("all => all.forEach((fold) => { fold.open = true; })")
