@@ -1,4 +1,4 @@
-"""Take the README's pictures from the built site: the landing page, and a model's."""
+"""Take the README's and the manual's pictures from the built site."""
 
 import sys
 from io import BytesIO
@@ -32,6 +32,22 @@ def lock_model(page: Page, address: str) -> bytes:
     return page.locator("#run-it-yourself figure").first.screenshot()
 
 
+def quiz_report(page: Page, address: str) -> bytes:
+    """Miss every third question of the first paper, and return the report's top."""
+    page.goto(f"{address}/book/quiz.html")
+    page.get_by_role("button", name="Start quiz").click()
+    card = page.locator("[data-card]")
+    for number in range(1, 31):
+        if number % 3:
+            key = card.locator("li[data-right]").get_attribute("data-key")
+            card.locator(f'[value="{key}"]').check()
+        page.get_by_role("button", name="Check" if number % 3 else "know").click()
+        page.locator(".st-sticky .st-primary").click()
+    page.locator(".st-report").wait_for()
+    page.mouse.move(0, 0)
+    return page.screenshot()
+
+
 def save(screenshot: bytes, name: str) -> None:
     """Write a screenshot in 256 colors, which keeps the repository small."""
     picture = Image.open(BytesIO(screenshot)).convert("RGB")
@@ -40,7 +56,7 @@ def save(screenshot: bytes, name: str) -> None:
 
 
 def main() -> None:
-    """Replace both pictures."""
+    """Replace the three pictures."""
     if not (SITE / "book" / "index.html").exists():
         sys.exit("There is no built site. Run `make build` first.")
     with serve(SITE) as address, sync_playwright() as playwright:
@@ -56,6 +72,10 @@ def main() -> None:
             viewport={"width": 400, "height": 1200}, device_scale_factor=2
         )
         save(lock_model(phone, address), "model.png")
+        tablet = browser.new_page(
+            viewport={"width": 720, "height": 680}, device_scale_factor=1.5
+        )
+        save(quiz_report(tablet, address), "report.png")
 
 
 if __name__ == "__main__":

@@ -29,7 +29,12 @@ export function scoreBand(answers) {
   return share >= 0.5 ? "fair" : "low";
 }
 
-/** @type {(band: Band | undefined, isCore: boolean) => boolean} */
+/**
+ * The band is that of the latest quiz that tested the chapter. If it was right in both
+ * papers, the better score counts. The right answers of a quiz with too few answers
+ * don't replace an earlier result.
+ * @type {(band: Band | undefined, isCore: boolean) => boolean}
+ */
 export const canDropChapter = (band, isCore) =>
   band === "perfect" || band === "high" || (band === "fair" && !isCore);
 
