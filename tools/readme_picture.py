@@ -73,7 +73,7 @@ def main() -> None:
         )
         save(lock_model(phone, address), "model.png")
         tablet = browser.new_page(
-            viewport={"width": 720, "height": 680}, device_scale_factor=1.5
+            viewport={"width": 720, "height": 660}, device_scale_factor=1.5
         )
         save(quiz_report(tablet, address), "report.png")
 
