@@ -1,5 +1,6 @@
 """The manual's examples that need a server print what it shows."""
 
+import re
 import subprocess
 import sys
 
@@ -21,6 +22,14 @@ def test_the_first_race_is_found_and_for_update_fixes_it(tmp_path):
 
     assert_shows(printed_by(program, tmp_path), example("race-output"))
     assert printed_by(fixed, tmp_path).startswith("Passed.")
+
+
+def test_a_failure_is_replayed(tmp_path):
+    printed = printed_by(example("race") + example("race-replay"), tmp_path)
+
+    _, found, replayed = printed.split("Failed.")
+    steps = re.compile(r"^\d+\. .*", re.M)
+    assert steps.findall(replayed) == steps.findall(found) != []
 
 
 def test_the_labs_experiment_can_be_repeated(tmp_path):
