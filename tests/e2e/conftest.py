@@ -11,6 +11,7 @@ fail, because continuous integration must not pass by leaving things out.
 
 import os
 from contextlib import ExitStack, contextmanager
+from functools import partial
 from pathlib import Path
 from urllib.parse import urlsplit
 
@@ -22,6 +23,7 @@ from playwright.sync_api import Error, expect, sync_playwright
 from serving import serve
 
 from .engines import QUIET_AND_BRIEF, MissingEngine, at_midday, start
+from .pressing import PLACES, SCREENS, press_at
 from .reader import reading
 from .sample_site import build_sample_site
 from .small_book import build_small_book
@@ -365,3 +367,15 @@ def page(request):
         return
     with request.getfixturevalue("tabs").one() as page:
         yield page
+
+
+@pytest.fixture(params=SCREENS)
+def device(request, open_context):
+    """Open a phone's browsing context, and then a laptop's."""
+    return open_context(timezone_id="UTC", **SCREENS[request.param])
+
+
+@pytest.fixture(params=PLACES)
+def press(request):
+    """Press a control by coordinates: mid-screen, and then at the bottom."""
+    return partial(press_at, request.param)
