@@ -25,6 +25,8 @@ export function recordInterview(topic, result) {
   }));
 }
 
+/** @type {(result: {covered: number, total: number, passed: boolean}, more?: string | false) => HTMLElement} */
+export const scoreLine = ({ covered, total, passed }, more) => el("p.st-result", { "data-result": passed ? "correct" : "missed" }, `You covered ${covered} of ${total} key points.`, more);
 export const strongAnswer = ({ say }) => [el("h3", "A strong answer"), el("p.st-strong", { innerHTML: say })];
 export const writtenAnswer = (text) => text.trim() && [el("h3", "Your answer"), el("p.st-written", text)];
 export const askedLine = ({ asked }) => el("p.st-asked", el("q", { innerHTML: asked }));

@@ -3,7 +3,7 @@
 
 import { onStoreChange } from "../../../browser/scripts/storage.js";
 import { plausibleTime } from "./clock.js";
-import { askedLine, failedAloud, interviewCard, lastAttempt, recordInterview, strongAnswer, writtenAnswer } from "./interview-card.js";
+import { askedLine, failedAloud, interviewCard, lastAttempt, recordInterview, scoreLine, strongAnswer, writtenAnswer } from "./interview-card.js";
 import { nextInPlan } from "./plan-items.js";
 import { currentPlan } from "./plan-state.js";
 import { scheduleOf } from "./schedule.js";
@@ -20,11 +20,11 @@ function topicList(catalog, topics) {
   });
 }
 
-function followUpView(interview, { covered, total, passed, text }) {
+function followUpView(interview, result) {
   return [
     askedLine(interview),
-    el("p.st-result", { "data-result": passed ? "correct" : "missed" }, `You covered ${covered} of ${total} key points.`, !passed && " This topic will come back tomorrow."),
-    writtenAnswer(text),
+    scoreLine(result, !result.passed && " This topic will come back tomorrow."),
+    writtenAnswer(result.text),
     strongAnswer(interview),
     el("h3", "Follow-up questions"),
     el("p.st-muted", "Answer each one aloud, then open it to compare."),
