@@ -63,7 +63,7 @@ def write_pdf(
         raise BookError("too wide for the page:\n  " + "\n  ".join(wide))
     with _print_numbered(tab) as pdf:
         _add_bookmarks(pdf, entries)
-        pdf.docinfo["/Author"] = "The Locks & Quorums authors"
+        pdf.docinfo["/Author"] = book.author
         pdf.save(file, object_stream_mode=pikepdf.ObjectStreamMode.generate)
 
 
