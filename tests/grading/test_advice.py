@@ -4,6 +4,7 @@ import pytest
 
 from locks_and_quorums.designs.replay import RANDOM_KEY
 from locks_and_quorums.grading import judge, open_task
+from locks_and_quorums.topics.read_your_writes import exercise as read_your_writes
 
 pytestmark = pytest.mark.slow
 
@@ -75,6 +76,7 @@ def test_a_random_payment_key_is_a_double_charge(name, key, generator):
         "async def call(n, requests): return await quorum(n, requests)",
         "def call(n, requests): return quorum(n, requests)",
         "call = quorum",
+        "from locks_and_quorums.network import quorum as call",
         "",
     ],
 )
@@ -85,3 +87,45 @@ def test_a_quorum_read_may_await_call_only_if_it_is_its_own(helper):
 
     assert judged.ok == bool(helper)
     assert ("`call`" in judged.text) != bool(helper)
+
+
+def test_a_wrong_read_is_not_told_to_delete_its_own_call():
+    starter = open_task("finish-the-read").starter
+    helper = "async def call(n, requests): return await quorum(n, requests)"
+    code = starter.replace("quorum(", "call(")
+    assert code != starter
+
+    judged = judge("finish-the-read", f"{code}\n{helper}")
+
+    assert not judged.ok
+    assert judged.text == judge("finish-the-read", starter).text
+
+
+@pytest.mark.parametrize(
+    ("modeled", "other"),
+    [
+        ("pg_current_wal_lsn", "pg_current_wal_insert_lsn"),
+        ("pg_current_wal_lsn", "pg_current_wal_flush_lsn"),
+        ("pg_last_wal_replay_lsn", "pg_last_wal_receive_lsn"),
+    ],
+)
+def test_another_log_position_is_told_which_one_to_use(modeled, other):
+    name = read_your_writes.NAME
+
+    judged = judge(name, open_task(name).solution.replace(modeled, other))
+
+    assert judged.is_unchecked
+    assert f"`{modeled}()`" in judged.text
+
+
+@pytest.mark.parametrize(
+    ("right", "wrong", "is_tie"),
+    [("row.time, row.place", "row.time", True), ("others[age % 2]", "None", False)],
+)
+def test_only_a_faulty_tiebreak_is_told_of_equal_timestamps(right, wrong, is_tie):
+    name = "agree-after-the-cut"
+
+    judged = judge(name, open_task(name).solution.replace(right, wrong))
+
+    assert not judged.ok
+    assert ("same timestamp" in judged.text) == is_tie
