@@ -75,6 +75,17 @@ def test_the_readme_links_to_the_core_and_to_no_page_that_needs_myst():
         assert own <= set(anchors(page)), page
 
 
+@pytest.mark.parametrize(
+    "page",
+    [ROOT / "CONTRIBUTING.md", *sorted(DOCS.glob("authoring/*.md"))],
+    ids=lambda page: page.name,
+)
+def test_an_authors_command_names_the_python_that_has_the_packages(page):
+    code = "\n".join(each.text for each in rendered(page).select("code"))
+
+    assert re.findall(r"(?<!\S)python3? .*", code) == []
+
+
 def source_of(path):
     text = path.read_text("utf-8")
     if path.suffix != ".ipynb":

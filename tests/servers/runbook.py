@@ -1,6 +1,6 @@
 """Read the troubleshooting page's commands, and run them on the example shop.
 
-`PYTHONPATH=. python tests/servers/runbook.py [SYMPTOM ...]` records the outputs again.
+`.venv/bin/python tests/servers/runbook.py [SYMPTOM ...]` records the outputs again.
 """
 
 import re
