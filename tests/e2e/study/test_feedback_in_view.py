@@ -104,6 +104,21 @@ def test_a_partly_right_answer_never_reads_correct(device, press, open_questions
 
 
 @pytest.mark.weekly
+def test_selecting_every_option_shows_a_mistake(device, press, server):
+    page = device.new_page()
+    page.add_init_script(SEED)
+    page.goto(f"{server}/book/design-wallet.html")  # taller than a phone's screen
+    form = page.locator("form[data-type=multiple]").first
+    for box in form.locator("input").all():
+        box.check()
+
+    press(button(form, "Check"))
+
+    row = form.locator(".sc-row:has(+ .sc-note:not(.sc-good))").first
+    expect_in_view(row, row.locator("+ .sc-note"))
+
+
+@pytest.mark.weekly
 def test_the_card_stays_put_and_turns_to_a_stem(device, press, open_questions):
     card = open_questions(device)[0].page.locator(".sc-deck")
     press(button(card, "Show one at a time"))
