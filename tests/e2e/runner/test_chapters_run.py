@@ -47,9 +47,10 @@ def chapter(request, phone, server):
 
 
 def run(cell):
-    """Tap Run; return what the page says."""
+    """Press Run; return what the page says."""
     status = cell.locator(".run-status")
-    cell.locator(".run-go").tap()
+    # Playwright scrolls each button to the same point, so two taps make a double tap.
+    cell.locator(".run-go").click()
     status.filter(has_text=ENDED).wait_for(timeout=60_000)
     return status.inner_text()
 
