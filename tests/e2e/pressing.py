@@ -4,6 +4,8 @@ Playwright scrolls to whatever it clicks, and calls an element visible even if i
 the screen or behind another one.
 """
 
+import time
+
 SCREENS = {
     "phone": {
         "viewport": {"width": 360, "height": 640},
@@ -53,10 +55,18 @@ SEEN = r"""(element) => {
   }
   return words;
 }"""
+TEXT_AT = "({ x, y }) => document.elementFromPoint(x, y).textContent"
+# Safari on iOS gives every tap a click count of 1.
+AS_ON_IOS = """{
+  const count = Object.getOwnPropertyDescriptor(UIEvent.prototype, "detail").get;
+  Object.defineProperty(UIEvent.prototype, "detail", {
+    get() { return Math.min(1, count.call(this)); },
+  });
+}"""
 
 
 def press_at(place, control, times=1):
-    """Scroll a control to a place on the screen, and click that point."""
+    """Scroll a control to a place on the screen, click that point and return it."""
     page = control.page
     control.wait_for()
     point = control.evaluate(REACH, PLACES.get(place, place))
@@ -67,6 +77,7 @@ def press_at(place, control, times=1):
         page.mouse.down(click_count=count)
         page.mouse.up(click_count=count)
         page.locator("html").evaluate(AT_REST)
+    return point
 
 
 def expect_in_view(*elements, words=None):
@@ -83,3 +94,23 @@ def expect_in_view(*elements, words=None):
 def button(root, name):
     """Find the first visible button or fold that has these words."""
     return root.locator(":is(button, summary):visible", has_text=name).first
+
+
+def double_tap(place, control, gap=0.15):
+    """Tap a control's point twice, and return the text that the second tap met.
+
+    The touches carry their own times, so the machine's speed doesn't matter.
+    """
+    page = control.page
+    point = control.evaluate(REACH, PLACES.get(place, place))
+    assert point, f"{control} is covered"
+    devtools = page.context.new_cdp_session(page)
+    # Later than any earlier press, which would otherwise count as the first tap.
+    start = time.time() + 1
+    for when in start, start + gap:
+        met = page.evaluate(TEXT_AT, point)
+        for type, points in ("touchStart", [point]), ("touchEnd", []):
+            touch = {"type": type, "touchPoints": points, "timestamp": when}
+            devtools.send("Input.dispatchTouchEvent", touch)
+        page.locator("html").evaluate(AT_REST)
+    return met

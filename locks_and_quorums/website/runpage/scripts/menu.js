@@ -1,7 +1,8 @@
 // A cell's method for filling in its More menu.
 
+import { ignoreEchoes } from "../../../browser/scripts/clicks.js";
 import { discards } from "./discard.js";
-import { button, ignoreEchoes, make } from "./dom.js";
+import { button, make } from "./dom.js";
 import { forget, keptBytes } from "./python.js";
 
 export const menu = {
