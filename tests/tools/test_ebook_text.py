@@ -119,6 +119,19 @@ def test_an_exercises_hints_and_solution_move_to_separate_sections():
     assert "Think big" not in page.select_one(".answers").text
 
 
+def test_a_printed_verdict_has_no_numbers_of_steps_that_are_not_printed():
+    page = element(
+        '<article><section id="exercise"><details class="run-book">'
+        '<summary>Show</summary><section class="ex-task"><p class="ex-verdict">'
+        "<code>a</code> expired (steps 2, 3 and 5). Then Ann retried (step 11).</p>"
+        "<details><summary>A solution</summary><pre>return 42</pre></details>"
+        "</section></details></section></article>"
+    )
+    move_answers(page, "page")
+
+    assert "a expired. Then Ann retried." in page.select_one(".hints").text
+
+
 def bound(texts, **options):
     chapters = {
         name: Chapter(name, f"<article><h1>{name}</h1>{text}</article>", {})
