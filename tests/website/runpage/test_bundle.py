@@ -75,6 +75,16 @@ def test_the_files_are_named_by_what_they_are_made_of(site, monkeypatch, tmp_pat
     assert folder.name != bundle.name_of_build()
 
 
+def test_the_name_covers_the_scripts_that_are_imported_from_elsewhere():
+    imported = {
+        (bundle.SCRIPTS / path).resolve()
+        for script in bundle.SCRIPTS.glob("*.js")
+        for path in re.findall(r'from "(\.\./.*?)"', script.read_text("utf-8"))
+    }
+
+    assert imported == {path.resolve() for path in bundle.SHARED_SCRIPTS}
+
+
 def test_nothing_of_this_machine_is_in_the_files(loaded):
     for name, content in loaded.items():
         assert str(ROOT).encode() not in content, name
