@@ -5,6 +5,7 @@ import shutil
 import subprocess
 import sys
 import tempfile
+from concurrent.futures import ThreadPoolExecutor
 from functools import cache
 from pathlib import Path
 
@@ -15,6 +16,7 @@ from lab_reruns import add_reruns
 from locks_and_quorums.servers.binaries import MissingServer
 from locks_and_quorums.servers.processes import server_user
 from locks_and_quorums.servers.sandbox import Sandbox
+from locks_and_quorums.servers.waiting import wait_until
 
 BOOK = Path(__file__).parents[2] / "book"
 hold_kernel_ports()  # the labs also run in a copy that has no tests/conftest.py
@@ -53,6 +55,49 @@ def server(postgres_program):
 
     with PostgresCluster() as cluster:
         yield cluster.leader
+
+
+@pytest.fixture
+def db(server):
+    with server.connect(autocommit=True) as connection:
+        connection.execute("DROP SCHEMA public CASCADE; CREATE SCHEMA public")
+        yield connection
+
+
+@pytest.fixture
+def race(server, db):
+    """Run Bob's SQL while Ann's is uncommitted; return both of their last cursors.
+
+    Bob has to block on one of Ann's locks, and she commits once he does.
+    """
+    from pasting import paste
+    from sql_sessions import BLOCKED
+
+    with (
+        server.connect(autocommit=True) as bob,
+        ThreadPoolExecutor(1) as thread,
+        server.connect() as ann,
+    ):
+
+        def run(anns, bobs, **variables):
+            first = paste(ann, anns, **variables)
+            pid = bob.info.backend_pid
+            second = thread.submit(paste, bob, bobs, **variables)
+            wait_until(lambda: server.ask(BLOCKED, pid), "Bob to wait for Ann")
+            ann.commit()
+            return first, second.result()
+
+        yield run
+
+
+@pytest.fixture(scope="module")
+def real(server, redis_program):
+    from real_stores import RealStores
+
+    from locks_and_quorums.servers import RedisNodes
+
+    with RedisNodes(1) as nodes:
+        yield RealStores(server.port, nodes[0].port)
 
 
 @pytest.fixture(scope="session")

@@ -1,46 +1,13 @@
-"""Fixtures and helpers for running SQL in two sessions that race."""
+"""Helpers for running SQL in two sessions that race."""
 
-from concurrent.futures import ThreadPoolExecutor
 from contextlib import AsyncExitStack, asynccontextmanager
 
 import asyncpg
-import pytest
-from pasting import paste
 
 from locks_and_quorums.servers.waiting import wait_until
 
 BLOCKED = "SELECT cardinality(pg_blocking_pids(%s)) > 0"
 WAITING = "SELECT pid, backend_xid FROM pg_stat_activity WHERE wait_event = 'SyncRep'"
-
-
-@pytest.fixture
-def db(server):
-    with server.connect(autocommit=True) as connection:
-        connection.execute("DROP SCHEMA public CASCADE; CREATE SCHEMA public")
-        yield connection
-
-
-@pytest.fixture
-def race(server, db):
-    """Run Bob's SQL while Ann's is uncommitted; return both of their last cursors.
-
-    Bob has to block on one of Ann's locks, and she commits once he does.
-    """
-    with (
-        server.connect(autocommit=True) as bob,
-        ThreadPoolExecutor(1) as thread,
-        server.connect() as ann,
-    ):
-
-        def run(anns, bobs, **variables):
-            first = paste(ann, anns, **variables)
-            pid = bob.info.backend_pid
-            second = thread.submit(paste, bob, bobs, **variables)
-            wait_until(lambda: server.ask(BLOCKED, pid), "Bob to wait for Ann")
-            ann.commit()
-            return first, second.result()
-
-        yield run
 
 
 def waits(server, request):

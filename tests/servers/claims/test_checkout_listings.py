@@ -8,11 +8,8 @@ import asyncpg
 import pytest
 from listings import listing
 from pasting import paste
-from sql_sessions import db  # noqa: F401
 
 from locks_and_quorums.grading import judge
-
-# ruff: noqa: F811  (a test's parameter names the imported fixture)
 
 # The exercise's grader crashes a checkout between every two calls, and reruns it.
 # Its services know a step by one key, so the adapter drops the step's name.

@@ -9,14 +9,12 @@ import pytest
 from listings import assigned_value
 from psycopg.errors import UniqueViolation
 from questions import right_text
-from sql_sessions import create, db, rows  # noqa: F401
+from sql_sessions import create, rows
 from task_of_a_lab import source_of
 
 from locks_and_quorums.servers import EtcdCluster, wait_until
 from locks_and_quorums.servers.etcd_client import coded
 from locks_and_quorums.servers.etcd_console import Etcdctl
-
-# ruff: noqa: F811  (a test's parameter names the imported fixture)
 
 
 @pytest.fixture

@@ -7,11 +7,9 @@ import pytest
 from listings import listing
 from pasting import paste
 from questions import QUESTIONS, right_text, who
-from sql_sessions import create, db, rows  # noqa: F401
+from sql_sessions import create, rows
 
 from locks_and_quorums.servers.redis_nodes import RedisNodes
-
-# ruff: noqa: F811  (a test's parameter names the imported fixture)
 
 pytestmark = pytest.mark.weekly
 

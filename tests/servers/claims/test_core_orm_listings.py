@@ -7,13 +7,11 @@ from concurrent.futures import ThreadPoolExecutor
 import pytest
 import sqlalchemy as sa
 from listings import listing
-from sql_sessions import create, db, rows  # noqa: F401
+from sql_sessions import create, rows
 from sqlalchemy.dialects.postgresql import insert
 from sqlalchemy.orm import DeclarativeBase, Session
 
 from locks_and_quorums.servers.waiting import wait_until
-
-# ruff: noqa: F811  (a test's parameter names the imported fixture)
 
 WAITING = "SELECT count(*) FROM pg_stat_activity WHERE wait_event_type = 'Lock'"
 # Django's settings are global, so each of its buyers is a process.

@@ -15,11 +15,9 @@ from listings import listing
 from pasting import paste
 from payment_provider import Cards, Stripe
 from psycopg.rows import dict_row
-from sql_sessions import WAITING, db, race, waits  # noqa: F401
+from sql_sessions import WAITING, waits
 
 from locks_and_quorums.servers.postgres import PostgresCluster
-
-# ruff: noqa: F811  (a test's parameter names the imported fixture)
 
 SERVICES = """
 CREATE TABLE catalog AS SELECT 'lamp' AS item, 2000 AS price;

@@ -10,14 +10,11 @@ from listings import listing
 from pasting import paste
 from payment_provider import HOUR, Cards, Stripe, StripeError
 from questions import right_option
-from real_stores import real  # noqa: F401
-from sql_sessions import address_of, counts, create, db, race, rows  # noqa: F401
+from sql_sessions import address_of, counts, create, rows
 
 from locks_and_quorums.grading.lint import cases_of
 from locks_and_quorums.servers.waiting import wait_until
 from locks_and_quorums.topics.idempotency_and_queues import design, exercise
-
-# ruff: noqa: F811  (a test's parameter names the imported fixture)
 
 ANN, BOB = 1, 2
 

@@ -9,11 +9,10 @@ import pytest
 from listings import listing
 from pasting import paste
 from psycopg.errors import CheckViolation
-from real_stores import real  # noqa: F401
 from redis import Redis, RedisCluster, RedisError
 from redis.asyncio import Redis as AsyncRedis
 from redis.exceptions import ReadOnlyError, RedisClusterException
-from sql_sessions import db, rows  # noqa: F401
+from sql_sessions import rows
 
 from locks_and_quorums.designs import Postgres
 from locks_and_quorums.grading import open_task
@@ -22,8 +21,6 @@ from locks_and_quorums.servers.links import LinkProxy
 from locks_and_quorums.topics.design_news_feed import design as feed
 from locks_and_quorums.topics.design_news_feed import exercise as fan_out
 from locks_and_quorums.topics.design_rate_limiter import exercise_guesses
-
-# ruff: noqa: F811  (a test's parameter names the imported fixture)
 
 KEY = "bucket:acme"
 

@@ -7,11 +7,8 @@ inserted, which hides a missing ORDER BY, and a missing index costs nothing.
 import pytest
 from listings import listing
 from pasting import paste
-from sql_sessions import db  # noqa: F401
 
 from locks_and_quorums.grading import open_task
-
-# ruff: noqa: F811  (a test's parameter names the imported fixture)
 
 OLD, NEW = 50_000, 240
 ALL = f"FROM generate_series(1, {OLD + NEW}) AS n"

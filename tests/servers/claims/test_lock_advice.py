@@ -11,11 +11,9 @@ from pasting import paste, statements
 from redis import Redis, RedisError
 from redis.backoff import NoBackoff
 from redis.retry import Retry
-from sql_sessions import create, db, race, rows  # noqa: F401
+from sql_sessions import create, rows
 
 from locks_and_quorums.servers.redis_nodes import RedisNodes
-
-# ruff: noqa: F811  (a test's parameter names the imported fixture)
 
 
 @pytest.mark.parametrize("as_printed", [True, False])

@@ -8,12 +8,10 @@ import psycopg
 import pytest
 from questions import right_text
 from redis import RedisError
-from sql_sessions import BLOCKED, create, db, race, rows  # noqa: F401
+from sql_sessions import BLOCKED, create, rows
 
 from locks_and_quorums.servers.redis_nodes import RedisNodes
 from locks_and_quorums.servers.waiting import wait_until
-
-# ruff: noqa: F811  (a test's parameter names the imported fixture)
 
 pytestmark = pytest.mark.weekly
 

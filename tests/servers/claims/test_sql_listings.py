@@ -7,11 +7,9 @@ import psycopg
 import pytest
 from listings import listing
 from pasting import paste, statements
-from sql_sessions import BLOCKED, counts, create, db, race, rows  # noqa: F401
+from sql_sessions import BLOCKED, counts, create, rows
 
 from locks_and_quorums.servers.waiting import wait_until
-
-# ruff: noqa: F811  (a test's parameter names the imported fixture)
 
 
 def test_checking_before_buying_oversells(db, race):

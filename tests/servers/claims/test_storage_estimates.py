@@ -7,11 +7,7 @@ import pytest
 from building import ROOT
 from listings import listing
 from pasting import paste
-from real_stores import real  # noqa: F401
 from redis import Redis
-from sql_sessions import db  # noqa: F401
-
-# ruff: noqa: F811  (a test's parameter names the imported fixture)
 
 COUNT = 5_000
 EACH = f"FROM generate_series(1, {COUNT}) AS n, CAST(md5(n::text) AS uuid) AS key"

@@ -14,8 +14,7 @@ import pytest
 from listings import listing
 from modeled_provider import AsyncProvider
 from pasting import paste
-from real_stores import real  # noqa: F401
-from sql_sessions import db, rows  # noqa: F401
+from sql_sessions import rows
 
 from locks_and_quorums.grading import judge, open_task
 from locks_and_quorums.grading.designs import GIVES
@@ -25,8 +24,6 @@ from locks_and_quorums.topics.design_ticket_booking.scenarios import Shop
 from locks_and_quorums.topics.design_wallet import transfers
 from locks_and_quorums.topics.design_wallet.design import balances
 from locks_and_quorums.topics.idempotency_and_queues import design as gift_cards
-
-# ruff: noqa: F811  (a test's parameter names the imported fixture)
 
 
 def version(name, title=None):

@@ -9,15 +9,12 @@ import psycopg
 import pytest
 from listings import listing
 from pasting import paste, statements
-from real_stores import real  # noqa: F401
-from sql_sessions import as_in_javascript, counts, db, race, rows  # noqa: F401
+from sql_sessions import as_in_javascript, counts, rows
 
 from locks_and_quorums.grading.lint import cases_of
 from locks_and_quorums.grading.task import open_task
 from locks_and_quorums.topics.design_auction import design as auction
 from locks_and_quorums.topics.design_ride_matching import design as matching
-
-# ruff: noqa: F811  (a test's parameter names the imported fixture)
 
 AUCTION, RIDES = "bid-and-close", "accept-one-ride"
 END_NOW = "UPDATE auctions SET ends_at = clock_timestamp()"

@@ -11,12 +11,10 @@ import pytest
 from listings import listing
 from pasting import paste
 from psycopg.rows import namedtuple_row
-from sql_sessions import db, workers  # noqa: F401
+from sql_sessions import workers
 
 from locks_and_quorums.grading import open_task
 from locks_and_quorums.servers import PostgresCluster, wait_until
-
-# ruff: noqa: F811  (a test's parameter names the imported fixture)
 
 pytestmark = pytest.mark.weekly
 

@@ -6,7 +6,6 @@ from pathlib import Path
 
 import pytest
 from real_clients import NotReplayable
-from real_stores import real  # noqa: F401
 from redis import Redis as Client
 from redis import WatchError
 
@@ -16,8 +15,6 @@ from locks_and_quorums.designs.store import WAITING
 
 sys.path.append(str(Path(__file__).parents[2] / "designs"))
 from sample_designs import NAMES, PAIRS, get_then_delete, lock
-
-# ruff: noqa: F811  (a test's parameter names the imported fixture)
 
 ANYTHING = {"anything goes": lambda w: True}
 SCHEMA = """

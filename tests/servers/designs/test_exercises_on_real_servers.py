@@ -5,7 +5,6 @@ from contextlib import AsyncExitStack
 
 import asyncpg
 import pytest
-from real_stores import real  # noqa: F401
 from redis.asyncio import Redis
 
 from locks_and_quorums.grading.lint import cases_of
@@ -15,8 +14,6 @@ from locks_and_quorums.topics.distributed_locks import exercise as lock
 from locks_and_quorums.topics.optimistic_locking import exercise as save
 from locks_and_quorums.topics.pessimistic_locking import exercise as pay
 from locks_and_quorums.topics.read_your_writes import exercise as cart
-
-# ruff: noqa: F811  (a test's parameter names the imported fixture)
 
 HANDLERS = {lock: ["acquire", "release"], buy: ["buy"], save: ["save"], pay: ["pay"]}
 HANDLERS |= {cart: ["add", "view"]}

@@ -11,15 +11,11 @@ from itertools import combinations
 import pytest
 from listings import listing
 from pasting import paste
-from real_stores import real  # noqa: F401
 from redis import Redis, RedisError
 from redis.asyncio import Redis as AsyncRedis
-from sql_sessions import db  # noqa: F401
 
 from locks_and_quorums.grading import open_task
 from locks_and_quorums.servers.redis_nodes import RedisNodes
-
-# ruff: noqa: F811  (a test's parameter names the imported fixture)
 
 pytestmark = pytest.mark.weekly
 

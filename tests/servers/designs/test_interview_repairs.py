@@ -11,8 +11,7 @@ from types import SimpleNamespace
 import pytest
 from graded_designs import scenarios_of
 from listings import listing
-from real_stores import real  # noqa: F401
-from sql_sessions import db, workers  # noqa: F401
+from sql_sessions import workers
 
 from locks_and_quorums.designs import COMPARE_AND_DELETE, UniqueViolationError
 from locks_and_quorums.grading.client_modules import CLIENT_MODULES
@@ -22,8 +21,6 @@ from locks_and_quorums.servers.waiting import wait_until
 from locks_and_quorums.topics.design_auction import repair_scenarios as auction
 from locks_and_quorums.topics.design_job_scheduler.database import RUNS
 from locks_and_quorums.topics.design_ride_matching import repair_scenarios as rides
-
-# ruff: noqa: F811  (a test's parameter names the imported fixture)
 
 RIDE, BID, CLAIM = "repair-a-ride", "repair-a-bid", "repair-a-claim"
 GIVEN = {

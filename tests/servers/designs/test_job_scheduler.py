@@ -11,13 +11,11 @@ import psycopg
 import pytest
 from listings import listing
 from pasting import paste
-from sql_sessions import as_in_javascript, counts, db, race, workers  # noqa: F401
+from sql_sessions import as_in_javascript, counts, workers
 
 from locks_and_quorums.grading.lint import cases_of
 from locks_and_quorums.servers.waiting import wait_until
 from locks_and_quorums.topics.design_job_scheduler import database, exercise
-
-# ruff: noqa: F811  (a test's parameter names the imported fixture)
 
 MIDNIGHT, DAY = datetime(2025, 1, 1, tzinfo=UTC), timedelta(days=1)
 NIGHTLY = "0 0 * * *"

@@ -10,7 +10,6 @@ import random
 import pytest
 from graded_designs import scenarios_of
 from outcomes import all_at_once, in_the_model, obstacle, on_real_servers, shared_faults
-from racing import race  # noqa: F401
 
 from locks_and_quorums.designs import (
     Design,
@@ -22,8 +21,7 @@ from locks_and_quorums.designs import (
 )
 from locks_and_quorums.grading import open_task
 from locks_and_quorums.grading.task import task_names
-
-# ruff: noqa: F811  (a test's parameter names the imported fixture)
+from locks_and_quorums.races import Race
 
 PAIRS = int(os.environ.get("LOCKS_PAIRS", "0"))
 SCHEMA = """
@@ -74,6 +72,12 @@ COMMANDS = [
     ("hincrby", "cart", "a", 1),
     ("sadd", "seen", "$1"),
 ]
+
+
+@pytest.fixture(scope="module")
+def race(postgres_program, redis_program):
+    with Race(progress=False) as race:
+        yield race
 
 
 async def perform(db, redis, calls):

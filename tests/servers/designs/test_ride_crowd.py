@@ -9,11 +9,8 @@ from itertools import count
 import pytest
 from listings import listing
 from pasting import paste
-from sql_sessions import db  # noqa: F401
 
 from locks_and_quorums.servers.redis_nodes import RedisNodes
-
-# ruff: noqa: F811  (a test's parameter names the imported fixture)
 
 pytestmark = pytest.mark.weekly
 

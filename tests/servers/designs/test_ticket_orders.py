@@ -6,13 +6,10 @@ import psycopg
 import pytest
 from listings import listing
 from pasting import paste
-from real_stores import real  # noqa: F401
 from redis import Redis
-from sql_sessions import counts, db, race  # noqa: F401
+from sql_sessions import counts
 
 from locks_and_quorums.servers.waiting import wait_until
-
-# ruff: noqa: F811  (a test's parameter names the imported fixture)
 
 SEATS = [f"A{n}" for n in range(1, 7)]
 ANNS, BOBS = SEATS[:4], SEATS[2:]

@@ -16,12 +16,10 @@ import pytest
 from listings import listing
 from modeled_provider import AsyncProvider, Provider
 from pasting import paste
-from sql_sessions import db, workers  # noqa: F401
+from sql_sessions import workers
 
 from locks_and_quorums.designs import PaymentError
 from locks_and_quorums.grading import open_task
-
-# ruff: noqa: F811  (a test's parameter names the imported fixture)
 
 START = """INSERT INTO payment_attempts (order_id, key, card) VALUES (%s, 'k1', 'visa')
     ON CONFLICT (order_id, key) DO UPDATE SET key = excluded.key

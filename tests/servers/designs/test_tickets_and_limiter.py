@@ -8,15 +8,12 @@ from dataclasses import replace
 
 import pytest
 from listings import listing
-from real_stores import real  # noqa: F401
 
 from locks_and_quorums.designs import Postgres
 from locks_and_quorums.grading import open_task
 from locks_and_quorums.topics.design_rate_limiter import design as limiter
 from locks_and_quorums.topics.design_ticket_booking import design as tickets
 from locks_and_quorums.topics.design_ticket_booking.scenarios import Shop
-
-# ruff: noqa: F811  (a test's parameter names the imported fixture)
 
 SCENARIOS = {
     "sell-a-seat": lambda pay: Shop(pay).expiring_hold(),

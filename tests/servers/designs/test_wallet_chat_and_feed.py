@@ -13,7 +13,6 @@ from unittest.mock import patch
 import asyncpg
 import pytest
 from listings import listing
-from real_stores import real  # noqa: F401
 from redis.asyncio import Redis
 
 from locks_and_quorums.grading.designs import GIVES
@@ -42,7 +41,7 @@ def scenarios(name, source):
 
 
 @pytest.mark.parametrize("name", PROBLEMS)
-def test_the_solution_survives_what_breaks_the_starter(name, real):  # noqa: F811
+def test_the_solution_survives_what_breaks_the_starter(name, real):
     task = open_task(name)
     failure = scenarios(name, task.starter)[0].check()
     repaired = scenarios(name, task.solution)[0]
@@ -56,7 +55,7 @@ def test_the_solution_survives_what_breaks_the_starter(name, real):  # noqa: F81
 
 
 @pytest.mark.parametrize("name", PROBLEMS)
-def test_the_solution_behaves_as_modeled_in_every_scenario(name, real):  # noqa: F811
+def test_the_solution_behaves_as_modeled_in_every_scenario(name, real):
     for design in scenarios(name, open_task(name).solution):
         assert len(real.sample(design, runs=2)) == 2
 
@@ -143,7 +142,7 @@ def test_a_reused_key_never_drops_an_acknowledged_message(
     assert asyncio.run(send_both()) == ([1, seq], [first] + [second] * is_stored)
 
 
-def test_the_feed_checks_tombstones_for_one_page(real):  # noqa: F811
+def test_the_feed_checks_tombstones_for_one_page(real):
     code = published("fan-out-and-delete")
 
     async def load():

@@ -1,17 +1,7 @@
 """An object that a caller leaves behind makes a check inconclusive, or is reset."""
 
-# ruff: noqa: F811
 import pytest
-from racing import (  # noqa: F401
-    assert_fails,
-    assert_inconclusive,
-    assert_passes,
-    db,
-    each,
-    one,
-    race,
-    stock,
-)
+from racing import assert_fails, assert_inconclusive, assert_passes, one, stock
 
 EXISTING = """
     CREATE FUNCTION touch() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RETURN NEW; END';

@@ -1,6 +1,5 @@
 """Race finds a lost update through each driver, with its default settings."""
 
-# ruff: noqa: F811
 import asyncio
 import json
 import subprocess
@@ -16,19 +15,7 @@ import psycopg2.pool
 import pytest
 import redis
 import redis.asyncio
-from racing import (  # noqa: F401
-    assert_fails,
-    assert_passes,
-    both,
-    buy,
-    cache,
-    db,
-    each,
-    every_sale_counts,
-    one,
-    race,
-    stock,
-)
+from racing import assert_fails, assert_passes, both, buy, every_sale_counts, stock
 from sqlalchemy import create_engine, select
 from sqlalchemy.orm import DeclarativeBase, Mapped, Session, mapped_column
 

@@ -1,6 +1,5 @@
 """A step names the handler's line, although a test client runs that elsewhere."""
 
-# ruff: noqa: F811
 import sys
 from contextlib import nullcontext
 
@@ -8,7 +7,7 @@ import psycopg
 import pytest
 from fastapi import FastAPI
 from fastapi.testclient import TestClient
-from racing import assert_fails, both, db, every_sale_counts, race  # noqa: F401
+from racing import assert_fails, both, every_sale_counts
 
 READ, WRITE = "SELECT qty FROM items WHERE id = 1", "UPDATE items SET qty = %s"
 

@@ -1,24 +1,19 @@
 """Crashes, lost replies, expiry and polling, and replaying what they broke."""
 
-# ruff: noqa: F811
 from contextlib import contextmanager
 from urllib.parse import urlsplit
 
 import psycopg
 import pytest
 import redis
-from racing import (  # noqa: F401
+from racing import (
     assert_fails,
     assert_passes,
     both,
     buy,
     buy_with_a_lock,
-    cache,
-    db,
-    each,
     every_sale_counts,
     one,
-    race,
     stock,
 )
 

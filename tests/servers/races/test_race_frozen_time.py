@@ -1,22 +1,12 @@
 """A check ends, with the same verdict, while a test has frozen time."""
 
-# ruff: noqa: F811
 import asyncio
 import time
 
 import freezegun
 import pytest
 import time_machine
-from racing import (  # noqa: F401
-    assert_inconclusive,
-    buy,
-    buy_with_a_lock,
-    cache,
-    db,
-    each,
-    every_sale_counts,
-    race,
-)
+from racing import assert_inconclusive, buy, buy_with_a_lock, every_sale_counts
 
 FREEZERS = {
     "freezegun": lambda: freezegun.freeze_time("2001-02-03"),

@@ -1,25 +1,19 @@
 """What one order leaves behind is reset before the next, or the result says so."""
 
-# ruff: noqa: F811
 from contextlib import suppress
 from functools import cache as remembered
 
 import psycopg
 import pytest
 import redis
-from racing import (  # noqa: F401
-    assert_fails,
+from racing import (
     assert_inconclusive,
     assert_passes,
     both,
     buy,
     buy_with_a_lock,
-    cache,
-    db,
-    each,
     every_sale_counts,
     one,
-    race,
     stock,
 )
 from sqlalchemy import create_engine, select

@@ -1,6 +1,5 @@
 """An error in what Race itself sends never becomes a pass, even if the app hides it."""
 
-# ruff: noqa: F811
 import os
 import socket
 import struct
@@ -9,16 +8,13 @@ from contextlib import ExitStack, closing, suppress
 import psycopg
 import pytest
 import redis
-from racing import (  # noqa: F401
+from racing import (
     assert_fails,
     assert_inconclusive,
     assert_passes,
     both,
     buy,
-    cache,
-    db,
     every_sale_counts,
-    race,
     stock,
 )
 

@@ -1,23 +1,18 @@
 """Race tries an order or says that it didn't, and admits every event that it forces."""
 
-# ruff: noqa: F811
 import itertools
 import time
 from contextlib import suppress
 
 import psycopg
 import pytest
-from racing import (  # noqa: F401
+from racing import (
     assert_fails,
     assert_passes,
     both,
     buy_with_a_lock,
-    cache,
-    db,
-    each,
     every_sale_counts,
     one,
-    race,
     stock,
 )
 

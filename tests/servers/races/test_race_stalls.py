@@ -1,6 +1,5 @@
 """A stall is blamed on the caller that was stuck, and on no other."""
 
-# ruff: noqa: F811
 import asyncio
 import threading
 import time
@@ -10,15 +9,7 @@ from contextlib import suppress
 import asyncpg
 import pytest
 import redis
-from racing import (  # noqa: F401
-    assert_inconclusive,
-    both,
-    cache,
-    db,
-    each,
-    race,
-    stock,
-)
+from racing import assert_inconclusive, both, stock
 
 from locks_and_quorums.races.run import STALL_SECONDS
 

@@ -1,6 +1,5 @@
 """What Race restores, what its verdicts say, and how it ends when it can't judge."""
 
-# ruff: noqa: F811
 import itertools
 import signal
 import socket
@@ -12,19 +11,15 @@ import psutil
 import psycopg
 import pytest
 import redis
-from racing import (  # noqa: F401
+from racing import (
     assert_fails,
     assert_inconclusive,
     assert_passes,
     both,
     buy,
     buy_with_a_lock,
-    cache,
-    db,
-    each,
     every_sale_counts,
     one,
-    race,
     stock,
 )
 from redis.backoff import NoBackoff

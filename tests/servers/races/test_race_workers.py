@@ -1,6 +1,5 @@
 """Stock workers get a verdict, and a message that Race can't order prevents one."""
 
-# ruff: noqa: F811
 import gc
 import signal
 import threading
@@ -9,18 +8,14 @@ import psycopg
 import pytest
 import redis
 import rq
-from racing import (  # noqa: F401
+from racing import (
     assert_fails,
     assert_inconclusive,
     assert_passes,
     both,
     buy,
     buy_with_a_lock,
-    cache,
-    db,
-    each,
     every_sale_counts,
-    race,
 )
 
 from locks_and_quorums.servers.waiting import wait_until
