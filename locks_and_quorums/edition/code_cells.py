@@ -8,6 +8,7 @@ from locks_and_quorums.grading.source import task_name
 from .cells import Cell, code_cell
 
 HIDING_TAGS = {"hide-input", "remove-input", "hide-cell", "remove-cell"}
+WIDGET = "application/vnd.jupyter.widget-view+json"
 QUESTION = re.compile(r"""^(show|reveal)\(["'](\w+)["']""", re.M)
 SUMMARIES = {
     r"\.opener\(|\.SIMULATION$": "Simulation",
@@ -40,6 +41,14 @@ def convert_code(cell: Cell) -> Cell:
     if name := task_name(source):  # for the kernel, if a paste replaces that line
         converted["metadata"]["exercise"] = name
     return converted
+
+
+def without_widgets(cell: Cell) -> Cell:
+    """Drop a cell's stored widgets, which show an error until it runs again."""
+    if "outputs" not in cell:
+        return cell
+    outputs = [each for each in cell["outputs"] if WIDGET not in each.get("data", {})]
+    return cell | {"outputs": outputs}
 
 
 def stops_servers(cell: Cell) -> bool:

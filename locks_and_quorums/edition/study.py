@@ -76,7 +76,7 @@ def progress_file() -> StudyTool:
 def study_data() -> Json:
     """Return the catalog that all of the tools read."""
     course, questions = Course(SOURCE), open_course()
-    pages = course.pages.values()
+    pages = [page for page in course.pages.values() if not page.is_ordinary]
     return catalog(questions, cards=True) | {
         "interviews": interviews(questions),
         "pages": {page.name: _describe(page, course) for page in pages},

@@ -70,7 +70,8 @@ def make_environment(python, folder):
 def copy_checkout(home):
     for name in ("book", "binder", "locks_and_quorums"):
         shutil.copytree(ROOT / name, home / name, ignore=lambda *_: ["__pycache__"])
-    shutil.copy(ROOT / "_toc.yml", home)
+    for name in ("_toc.yml", "_config.yml"):
+        shutil.copy(ROOT / name, home)
 
 
 @contextmanager

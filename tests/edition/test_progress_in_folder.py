@@ -119,6 +119,7 @@ def test_the_image_has_the_package_and_command_under_another_home(tmp_path):
     (image / "book").mkdir(parents=True)
     (image / "book/references.bib").touch()
     (image / "book/a.md").write_text("# First")
+    (image / "_config.yml").touch()
     (image / "_toc.yml").write_text("root: book/index\nchapters: [{file: book/a}]")
     for name in "binder", "locks_and_quorums":
         subprocess.run(["cp", "-R", ROOT / name, image], check=True)

@@ -31,7 +31,7 @@ def chapters(app: Sphinx, course: Course) -> list[dict[str, Any]]:
         page, metadata = posixpath.basename(docname), app.env.metadata.get(docname, {})
         asked = map(course.questions.get, metadata.get("selfcheck_stored", ()))
         scored = {each.id: each.rev for each in asked if each and each.when == "after"}
-        if scored and not page.startswith("lab-"):
+        if scored and not (page.startswith("lab-") or metadata.get("is_ordinary")):
             activities = metadata.get("selfcheck_activities", {})
             found.append({"page": page, "questions": scored} | activities)
     return found

@@ -95,6 +95,8 @@ def _chapter_row(name: str, page: Json) -> str:
 
 def _pages(places: Places) -> Json:
     metadata = places.app.env.metadata
+    # Pages go by their base names, and one in an owner's subfolder may share ours.
+    folder = posixpath.dirname(places.docname)
     return {
         posixpath.basename(docname): {
             "href": href,
@@ -104,4 +106,6 @@ def _pages(places: Places) -> Json:
             "exercises": metadata.get(docname, {}).get("exercise_minutes"),
         }
         for docname, (href, title) in places.pages()
+        if not posixpath.dirname(docname).startswith(f"{folder}/")
+        and not metadata.get(docname, {}).get("is_ordinary")
     }

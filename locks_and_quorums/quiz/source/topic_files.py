@@ -6,7 +6,7 @@ from pathlib import Path
 from locks_and_quorums.layout import BOOK, PACKAGE
 
 FILENAME = "questions.yml"
-TOC_ENTRY = re.compile(r"""^[ -]*file: *["']?book/([\w-]+)""", re.MULTILINE)
+TOC_ENTRY = re.compile(r"""^[ -]*file: *["']?book/([\w-]+)(?![\w/-])""", re.MULTILINE)
 
 
 def topic_files(folder: Path, name: str = FILENAME) -> list[Path]:

@@ -1,11 +1,9 @@
 from types import SimpleNamespace
 
-import pytest
 from docutils import nodes
 from docutils.core import publish_doctree
 from hypothesis import given
 from hypothesis import strategies as st
-from sphinx.errors import ExtensionError
 
 from locks_and_quorums.website.lightpage.heads import (
     LONGEST,
@@ -41,11 +39,13 @@ def test_a_shortened_text_fits_and_starts_like_the_text(text):
     assert text.startswith(short.removesuffix("…"))
 
 
-def test_a_page_without_a_description_stops_the_build_and_is_named():
+def test_a_page_with_no_paragraph_is_described_by_its_title():
     app = SimpleNamespace(config=SimpleNamespace(html_baseurl="", root_doc="index"))
+    context = {"title": "<code>Q</code> &amp; A"}
 
-    with pytest.raises(ExtensionError, match=r"book/bare: .*html_meta"):
-        describe(app, "book/bare", "page.html", {}, page(".. image:: x.png"))
+    describe(app, "book/bare", "page.html", context, page(".. image:: x.png"))
+
+    assert context["description"] == "Q & A"
 
 
 def test_the_card_has_an_address_only_when_the_site_has_one():

@@ -1,0 +1,239 @@
+"""An owner's pages reach the students with their files, and nothing private does."""
+
+import subprocess
+import sys
+
+import nbformat
+import pytest
+from nbformat.v4 import (
+    new_code_cell,
+    new_markdown_cell,
+    new_notebook,
+    new_output,
+    new_raw_cell,
+)
+
+from locks_and_quorums.edition import write_edition
+
+SECRET = "the marks"
+
+
+class Book:
+    def __init__(self, folder):
+        self.root, self.out = folder / "source", folder / "students/notebooks"
+        self.add("book/references.bib", "")
+        self.add_notebook("book/leases", "# Leases", course={"teaser": "Renew one."})
+
+    def add(self, name, text=SECRET):
+        (self.root / name).parent.mkdir(parents=True, exist_ok=True)
+        (self.root / name).write_text(text)
+
+    def add_notebook(self, name, *cells, **metadata):
+        cells = [new_markdown_cell(c) if isinstance(c, str) else c for c in cells]
+        notebook = new_notebook(cells=cells, metadata=metadata)
+        self.add(f"{name}.ipynb", nbformat.writes(notebook))
+
+    def write(self, *entries, **options):
+        """Write the edition with these entries, and return its notices."""
+        lines = "".join(f"- {entry}\n" for entry in ("file: book/leases", *entries))
+        self.add("_toc.yml", f"root: book/index\nchapters:\n{lines}")
+        return write_edition(self.root, self.out, **options).notices()
+
+    def handed_out(self):
+        """Return the files around the students' folder, except the course's own."""
+        paths = filter(lambda path: path.is_file(), self.out.parent.rglob("*"))
+        names = {path.relative_to(self.out.parent).as_posix() for path in paths}
+        names = {name.removeprefix("notebooks/") for name in names}
+        ours = (".course/", "00-start-here.ipynb", "leases.ipynb")
+        return {name for name in names if not name.startswith(ours)}
+
+    def cells(self, name):
+        notebook = nbformat.read(self.out / f"{name}.ipynb", as_version=4)
+        nbformat.validate(notebook)
+        return notebook.cells
+
+
+@pytest.fixture
+def book(tmp_path):
+    return Book(tmp_path)
+
+
+@pytest.mark.parametrize(
+    "entry",
+    ["file: book/w1/My notes", "file: book/w1/My notes.ipynb", "glob: book/w*/*"],
+)
+def test_a_page_comes_with_the_files_that_it_names(book, entry):
+    named = {
+        "w1/a b.png",
+        "w1/b.png",
+        "w1/c.png",
+        "w1/d.pdf",
+        "data/e.csv",
+        "leases.csv",
+    }
+    for name in *named, "w1/comment.csv", "w1/unnamed.csv", "private/e.csv":
+        book.add(f"book/{name}")
+    text = """# Notes
+
+![A](a%20b.png) ![B](b.png "Title") <img src='c.png'> [D](<d.pdf#page=2>)
+[Data](../leases.csv), [a chapter](../leases.ipynb) and [no file](absent.csv)
+
+<!-- <img src="comment.csv"> --> `[code](comment.csv)`"""
+    code = new_code_cell('open("../data/e.csv")  # not "comment.csv"')
+    book.add_notebook("book/w1/My notes", text, code)
+
+    assert book.write(entry) == []
+
+    assert book.handed_out() == named | {"w1/My notes.ipynb"}
+    first, *_, navigation = book.cells("w1/My notes")
+    assert first.source == text.replace("[no file](absent.csv)", "no file")
+    assert "(../00-start-here.ipynb)" in navigation.source
+    assert "[Notes](w1/My%20notes.ipynb)" in book.cells("leases")[-1].source
+
+
+@pytest.mark.parametrize(
+    "path",
+    [
+        "../marks.csv",
+        "data/../../marks.csv",
+        "{root}/marks.csv",
+        ".env",
+        ".keys/marks.csv",
+        "link.csv",
+        "linked/marks.csv",
+        "private/marks.csv",
+    ],
+)
+@pytest.mark.parametrize("use", ["open({!r})", "[Marks]({})"])
+def test_a_private_file_stays_behind_and_is_named(book, path, use):
+    path = path.format(root=book.root)
+    for name in (
+        "marks.csv",
+        "book/.env",
+        "book/.keys/marks.csv",
+        "book/private/marks.csv",
+    ):
+        book.add(name)
+    (book.root / "book/link.csv").symlink_to("../marks.csv")
+    (book.root / "book/linked").symlink_to("..")
+    book.add("_config.yml", "exclude_patterns: [book/private]")
+    cell = new_code_cell if use.startswith("open") else new_markdown_cell
+    book.add_notebook("book/mine", "# Mine", cell(use.format(path)))
+
+    (notice,) = book.write("file: book/mine")
+
+    assert path in notice
+    assert book.handed_out() == {"mine.ipynb"}
+
+
+@pytest.mark.parametrize(
+    "setting",
+    [
+        "exclude_patterns: [book/w1/answers.ipynb, book/w1/staff]",
+        "exclude_patterns: ['**/answers*', 'book/*/st[a-z]ff/**']",
+        "sphinx: {config: {exclude_patterns: ['**answers.ipynb', '**/staff']}}",
+    ],
+)
+def test_a_glob_or_a_link_hands_out_no_excluded_page(book, setting):
+    book.add("_config.yml", setting)
+    book.add_notebook("book/w1/mine", "# Mine\n\nSee [them](answers.ipynb).")
+    for name in "answers", "staff/marks", ".ipynb_checkpoints/mine":
+        book.add_notebook(f"book/w1/{name}", SECRET)
+
+    assert book.write("glob: book/w1/**") == []
+    assert book.handed_out() == {"w1/mine.ipynb"}
+    assert "book/w1/answers" in book.write("file: book/w1/answers")[0]
+    assert book.handed_out() == {"w1/mine.ipynb"}
+
+
+def test_an_entry_cannot_write_outside_the_students_folder(book):
+    book.add_notebook("extra/mine", "# Mine", new_code_cell('open("marks.csv")'))
+    book.add("extra/marks.csv")
+    book.add("book/marks.csv")
+
+    book.write("file: book/../extra/mine")
+
+    assert book.handed_out() == {"mine.ipynb"}
+
+
+def test_a_students_work_is_never_overwritten(book, tmp_path):
+    book.add_notebook("book/w1/mine", "# Mine\n\n[A](a.csv), [B](b.csv), [C](c.csv)")
+    for name in "abc":
+        book.add(f"book/w1/{name}.csv", "ours")
+    book.write("file: book/w1/mine")
+    notebook, edited, linked = (
+        book.out / "w1" / n for n in ("mine.ipynb", "a.csv", "b.csv")
+    )
+    notebook.write_text(work := notebook.read_text().replace("# Mine", "# Edited"))
+    edited.write_text("mine")
+    linked.unlink()
+    linked.symlink_to(tmp_path / "absent")
+
+    notices = book.write("file: book/w1/mine")
+
+    assert (notebook.read_text(), edited.read_text()) == (work, "mine")
+    assert not (tmp_path / "absent").exists()
+    for path, notice in zip((edited, linked, notebook), notices, strict=True):
+        assert str(path) in notice
+
+
+def test_an_ordinary_notebook_keeps_its_cells_and_gets_no_setup(book):
+    chart = new_output("display_data", {"text/html": "<svg></svg>"})
+    widget = new_output(
+        "display_data", {"application/vnd.jupyter.widget-view+json": {}}
+    )
+    code = new_code_cell("lab = ExitStack()", outputs=[chart, widget])
+    cells = [
+        new_code_cell("lab.close()", metadata={"tags": ["a"]}),
+        new_raw_cell("raw"),
+    ]
+    pasted = new_markdown_cell("# Mine\n\n## Chart\n\n![](attachment:a.png)")
+    pasted["attachments"] = {"a.png": {"image/png": "AAAA"}}
+    book.add_notebook("book/lab-1", code, *cells, pasted)
+
+    book.write("file: book/lab-1")
+
+    *written, title, picture, _ = book.cells("lab-1")
+    assert written == [code | {"outputs": [chart]}, *cells]
+    assert "attachments" not in title
+    assert picture.attachments == pasted["attachments"]
+    assert "\n- [Mine](lab-1.ipynb)" in book.cells("00-start-here")[-3].source
+
+
+def test_a_notebook_that_uses_the_course_can_import_it_and_hides_solutions(book):
+    book.add_notebook("book/w1/mine", new_code_cell("%%task plan-a-write\npass"))
+
+    book.write("file: book/w1/mine", solutions=False)
+
+    setup = next(cell for cell in book.cells("w1/mine") if cell.cell_type == "code")
+    assert "shows_solution = False" in setup.source
+    finding = setup.source.partition("from locks_and_quorums")[0]
+    command = [sys.executable, "-I", "-S", "-c", finding]
+    subprocess.run(command, cwd=book.out / "w1", check=True)
+
+
+@pytest.mark.parametrize("name", ["Tail_Latency", "w1/intro", "w1/intro.ipynb", "課題"])
+def test_only_selects_a_page_with_its_files(book, name):
+    for page in "Tail_Latency", "w1/intro", "w2/intro", "課題", "解答":
+        file = f"{page.rpartition('/')[2]}.csv"
+        book.add_notebook(f"book/{page}", f"# Page\n\n[Data]({file})")
+        book.add(f"book/{page}.csv")
+
+    book.write("glob: book/**", only=[name])
+
+    page = name.removesuffix(".ipynb")
+    assert book.handed_out() == {f"{page}.ipynb", f"{page}.csv"}
+
+
+def test_each_page_that_is_left_out_is_named(book):
+    book.add("book/rules.md", "# Rules\n\n![Hours](hours.png)")
+    book.add("book/hours.png")
+    book.add("book/syllabus.md", "# Syllabus\n\n```{figure} hours.png\n```\n")
+    book.add("book/older.rst", "Older\n=====")
+    omitted = ["book/syllabus", "book/older", "book/absent"]
+
+    notices = book.write(*(f"file: {page}" for page in ["book/rules.md", *omitted]))
+
+    assert book.handed_out() == {"rules.ipynb", "hours.png"}
+    for page, notice in zip(omitted, notices, strict=True):
+        assert page in notice
