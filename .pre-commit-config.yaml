@@ -5,14 +5,16 @@ repos:
     hooks:
       - id: ruff-check
         name: ruff check
-        entry: .venv/bin/ruff check --force-exclude
+        entry: .venv/bin/python tools/checks/run_ruff.py check
         language: system
         types_or: [python, jupyter]
+        pass_filenames: false
       - id: ruff-format
         name: ruff format
-        entry: .venv/bin/ruff format --check --force-exclude
+        entry: .venv/bin/python tools/checks/run_ruff.py format --check
         language: system
         types_or: [python, jupyter]
+        pass_filenames: false
       - id: codespell
         name: codespell
         entry: .venv/bin/codespell

@@ -14,7 +14,8 @@ def book(tmp_path):
         "%%task find-the-rule\npass",
     ]
     cells = [nbformat.v4.new_code_cell(source) for source in sources]
-    nbformat.write(nbformat.v4.new_notebook(cells=cells), tmp_path / "a-race.ipynb")
+    chapter = nbformat.v4.new_notebook(cells=cells, metadata={"course": {}})
+    nbformat.write(chapter, tmp_path / "a-race.ipynb")
     return tmp_path
 
 
@@ -28,6 +29,12 @@ def test_a_page_is_found_with_its_parts(book, name):
 def test_a_typo_gets_a_suggestion(book):
     with pytest.raises(ValueError, match="PAGE=a-race"):
         find_page("a-rice", book)
+
+
+def test_an_ordinary_notebook_is_not_rewritten_as_a_chapter(book):
+    nbformat.write(nbformat.v4.new_notebook(), book / "mine.ipynb")
+    with pytest.raises(ValueError, match="pytest"):
+        find_page("mine", book)
 
 
 def test_a_broken_notebook_is_named(book):

@@ -241,9 +241,19 @@ def test_a_file_that_is_no_notebook_is_told_in_a_line(tmp_path, capsys):
     assert capsys.readouterr().out.startswith(f"{path}: is not a notebook")
 
 
+@pytest.mark.parametrize(("metadata", "status"), [({"course": {}}, 1), ({}, 0)])
+def test_the_rules_leave_an_ordinary_notebook_alone(tmp_path, metadata, status):
+    path = tmp_path / "leases.ipynb"
+    nbformat.write(nbformat.v4.new_notebook(cells=[code("x")], metadata=metadata), path)
+
+    assert notebook_rules.main([path]) == status
+
+
 def test_a_draft_passes_the_rules_while_it_is_short(tmp_path, capsys):
     path = tmp_path / "draft-quorums.ipynb"
-    nbformat.write(notebook(code("print(1)", printed("1\n"))), path)
+    draft = notebook(code("print(1)", printed("1\n")))
+    draft.metadata.setdefault("course", {})
+    nbformat.write(draft, path)
 
     assert notebook_rules.main([path]) == 0
     assert capsys.readouterr().out == ""
