@@ -15,6 +15,7 @@ from locks_and_quorums.busy_files import when_free
 from locks_and_quorums.website.listing import PAGE_SUFFIX
 
 from .course import Course, Page
+from .handout import without_solution
 from .sections import PARSER
 
 # Comments are matched too, so that a path in one is skipped.
@@ -27,11 +28,11 @@ REFUSED = (
 KEPT = "Kept {path}, which differs from the course's. Rename it to get a fresh copy."
 
 
-def copy_files(course: Course, destination: Path) -> list[str]:
+def copy_files(course: Course, destination: Path, solutions: bool) -> list[str]:
     """Copy the files that the folder lacks, and return a notice of each exception."""
     notices = []
     for page in course.included:
-        for name in _paths_in(page):
+        for name in _paths_in(page, solutions):
             if file := file_to_copy(course, page, name):
                 copy = destination / file.relative_to(course.book)
                 if not _copy(file, copy):
@@ -63,10 +64,11 @@ def _named_file(page: Page, name: str) -> Path | None:
     return Path(path) if os.path.isfile(path) else None
 
 
-def _paths_in(page: Page) -> Iterator[str]:
+def _paths_in(page: Page, solutions: bool) -> Iterator[str]:
     for cell in page.cells:
         if cell["cell_type"] == "markdown":
-            yield from (unquote(url).partition("#")[0] for url in _urls(cell["source"]))
+            text = cell["source"] if solutions else without_solution(cell["source"])
+            yield from (unquote(url).partition("#")[0] for url in _urls(text))
         elif cell["cell_type"] == "code" and page.is_ordinary:
             yield from _matched(STRING, cell["source"])
 

@@ -22,6 +22,10 @@ FOLD = re.compile(r"<details\b.*?</details>", re.S)
 LABEL = re.compile(r"^\([\w-]+\)=\n", re.M)
 BLOCK_CLASS = re.compile(r"^\{\.[\w-]+\}\n", re.M)  # for the site's style sheet
 SECTION = re.compile(r"^(?=##+ )", re.M)
+# Also with other fences than DIRECTIVE's, which aren't converted.
+ANY_DIRECTIVE = re.compile(r"^ *(?:```+|:::+)\{[\w:-]+\}", re.M)
+# Without these options, a listing would show code that the site leaves out.
+UNSUPPORTED_CUT = re.compile(r"^:?(lines|pyobject|start-after|end-before):", re.M)
 SUPPORTED = {"bibliography", "glossary", "literalinclude"}
 LINKS_TO_SITE_FILES = {"licenses", "flashcards"}
 STUDY_TOOL = re.compile(r"^```(?:\{study\} (\w+)|\{usual-answers\})$", re.M)
@@ -39,7 +43,8 @@ def prose_teaser(path: Path) -> str:
     """Return the `course.teaser` in a page's front matter, as a notebook has one."""
     found = FRONT_MATTER.match(path.read_text("utf-8-sig"))
     settings = found and yaml.safe_load(found[0].removesuffix("---\n"))
-    return str((settings or {}).get("course", {}).get("teaser", ""))
+    course = (settings or {}).get("course")
+    return str(course.get("teaser", "")) if isinstance(course, dict) else ""
 
 
 def _converted(path: Path, references: dict[str, Reference]) -> list[Cell]:
@@ -48,8 +53,7 @@ def _converted(path: Path, references: dict[str, Reference]) -> list[Cell]:
     text = "".join(map(_without_rubrics, SECTION.split(BLOCK_CLASS.sub("", text))))
     if "<div data-checklist=" in text:
         return checklist_cells(text)
-    directives = {match[1] for match in DIRECTIVE.finditer(text)}
-    if directives - SUPPORTED or path.stem in LINKS_TO_SITE_FILES:
+    if not _can_convert(text) or path.stem in LINKS_TO_SITE_FILES:
         return []
 
     def expand(match: re.Match[str]) -> str:
@@ -62,6 +66,13 @@ def _converted(path: Path, references: dict[str, Reference]) -> list[Cell]:
         return "\n".join(f"- {each.markdown()}" for each in ordered)
 
     return [markdown_cell("text", DIRECTIVE.sub(expand, text))]
+
+
+def _can_convert(text: str) -> bool:
+    return not ANY_DIRECTIVE.search(DIRECTIVE.sub("", text)) and all(
+        name in SUPPORTED and not UNSUPPORTED_CUT.search(body)
+        for name, _, body in DIRECTIVE.findall(text)
+    )
 
 
 def _without_rubrics(section: str) -> str:

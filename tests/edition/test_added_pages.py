@@ -225,6 +225,44 @@ def test_only_selects_a_page_with_its_files(book, name):
     assert book.handed_out() == {f"{page}.ipynb", f"{page}.csv"}
 
 
+@pytest.mark.parametrize(
+    "directive",
+    [
+        ":::{figure} hours.png\n:::",
+        "````{figure} hours.png\n````",
+        "```{literalinclude} task.py\n:end-before: SOLUTION\n```",
+        "```{literalinclude} task.py\n:lines: 1\n```",
+    ],
+)
+def test_a_page_is_left_out_rather_than_shown_wrongly(book, directive):
+    book.add("book/task.py", f"x = 1\nSOLUTION = {SECRET!r}")
+    book.add("book/task.md", f"# Task\n\n{directive}\n")
+
+    (notice,) = book.write("file: book/task")
+
+    assert "book/task" in notice
+    assert book.handed_out() == set()
+
+
+@pytest.mark.parametrize("solutions", [True, False])
+def test_a_solutions_file_goes_only_with_the_solution(book, solutions):
+    book.add("book/answer.pdf")
+    fold = "<details><summary>Solution</summary>\n\n[It](answer.pdf)\n\n</details>"
+    book.add_notebook("book/mine", f"# Mine\n\n{fold}")
+
+    book.write("file: book/mine", solutions=solutions)
+
+    assert ("answer.pdf" in book.handed_out()) == solutions
+
+
+def test_a_page_may_name_its_own_course(book):
+    book.add("book/rules.md", "---\ncourse: CS 425\n---\n# Rules")
+    book.add_notebook("book/mine", "# Mine", new_code_cell("1"), course="CS 425")
+
+    assert book.write("file: book/rules", "file: book/mine") == []
+    assert len(book.cells("mine")) == 3
+
+
 def test_each_page_that_is_left_out_is_named(book):
     book.add("book/rules.md", "# Rules\n\n![Hours](hours.png)")
     book.add("book/hours.png")
