@@ -14,6 +14,7 @@ from locks_and_quorums.figures.scenes import Link, Step
 from locks_and_quorums.simulator import search
 from locks_and_quorums.topics.template_chapter import diagram as read_replica
 from locks_and_quorums.website.archive.pages import retired
+from locks_and_quorums.website.listing import course_notebooks
 
 
 @pytest.fixture(scope="module", params=SIMULATIONS)
@@ -100,7 +101,7 @@ def test_every_simulation_is_on_a_page_or_in_the_archive():
     names = set(files_by_name("simulation"))
     pages = "".join(path.read_text("utf-8") for path in ROOT.glob("book/*.md"))
     shown = {name for name in names if f"{{opener}} {name}" in pages}
-    for path in ROOT.glob("book/*.ipynb"):
+    for path in course_notebooks():
         if not path.name.startswith("template-"):  # it borrows a simulation
             shown |= set(find_page(path.name).simulations)
 

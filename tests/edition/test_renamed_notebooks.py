@@ -135,7 +135,7 @@ def test_a_released_folder_keeps_edited_notebooks_which_still_run(tmp_path):
         assert edited.read_bytes() == mine
         names = {path.stem for path in tmp_path.glob("*.ipynb")}
         assert names & RENAMED.keys() == {edited.stem}
-        (notice,) = edition.notices()
+        (notice,) = set(edition.notices()) - set(edition.omissions)
         for text in (notice, read(edition.start).cells[1].source):
             assert edited.name in text
             assert "distributed-locks.ipynb" in text

@@ -36,7 +36,7 @@ def static(html, is_lab=False, is_covered=False):
 def cells():
     """List each code cell's source form, its outputs here, and if it is covered."""
     course, found = Course(ROOT), []
-    for page in course.included:
+    for page in (each for each in course.included if not each.is_ordinary):
         written = {each["id"]: each for each in build_notebook(course, page)["cells"]}
         covered = spoilers(page.cells)
         found += [

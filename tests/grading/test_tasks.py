@@ -5,10 +5,8 @@ exercises whose searches are short.
 """
 
 import json
-from pathlib import Path
 
 import pytest
-from building import ROOT
 from verdicts import judged, reported
 
 from locks_and_quorums.designs.reconnecting import NEW_CONNECTION
@@ -18,6 +16,7 @@ from locks_and_quorums.grading.answer import AnswerError
 from locks_and_quorums.grading.progress import LONG_LOOP
 from locks_and_quorums.grading.task import task_names
 from locks_and_quorums.website.archive.pages import retired
+from locks_and_quorums.website.listing import course_notebooks
 
 NAMES = list(task_names())
 ARCHIVED = retired("exercise")
@@ -53,7 +52,7 @@ WEEKLY_IF_ARCHIVED = [
 def cells_with_tasks():
     """Return (file, name, source) for each task in the notebooks of the book."""
     found = []
-    for path in sorted(Path(ROOT / "book").glob("*.ipynb")):
+    for path in course_notebooks():
         for cell in json.loads(path.read_text("utf-8"))["cells"]:
             source = "".join(cell["source"])
             if source.startswith("%%task"):

@@ -10,6 +10,7 @@ from building import ROOT
 
 from locks_and_quorums.quiz.source.topic_files import published_pages
 from locks_and_quorums.website.chapters.source_listings import expand_listings
+from locks_and_quorums.website.listing import course_notebooks
 
 BOOK, TOPICS = ROOT / "book", ROOT / "locks_and_quorums/topics"
 
@@ -49,7 +50,7 @@ def topic_files_imported_by(source, package=""):
 def files_that_chapters_use():
     """Follow the imports of the notebooks' cells and of their exercises."""
     waiting = list(TOPICS.glob("*/exercise*.py"))
-    for notebook in BOOK.glob("*.ipynb"):
+    for notebook in course_notebooks():
         for cell in json.loads(notebook.read_bytes())["cells"]:
             source = "".join(cell["source"])
             if cell["cell_type"] == "code" and "locks_and_quorums.topics" in source:

@@ -5,9 +5,10 @@ import json
 import re
 
 import pytest
-from building import ROOT
 
-LABS = sorted((ROOT / "book").glob("lab-*.ipynb"))
+from locks_and_quorums.website.listing import course_notebooks
+
+LABS = [path for path in course_notebooks() if path.match("lab-*")]
 BROAD = re.compile(
     r"\b((Base)?Exception|(Attribute|Key|Lookup|Name|OS|Runtime|Type|Value"
     r"|Redis|Response|Data|Database|Programming|DBAPI|SQLAlchemy)?Error)\b"

@@ -15,6 +15,7 @@ from lab_kernel import comparable, kernel_in
 from suggestions import CHANGE, EDIT
 
 from locks_and_quorums.edition import write_edition
+from locks_and_quorums.website.listing import course_notebooks
 
 # One lab for each kind of server.
 ON_EVERY_PUSH = {
@@ -23,7 +24,7 @@ ON_EVERY_PUSH = {
     "lab-a-log-and-a-lock-in-etcd",
 }
 READERS_OWN_WORK = {"lab-diagnose-an-incident", "lab-find-the-race-in-your-app"}
-NAMES = sorted(path.stem for path in ROOT.glob("book/lab-*.ipynb"))
+NAMES = sorted(path.stem for path in course_notebooks() if path.match("lab-*"))
 LABS = [
     pytest.param(name, marks=[pytest.mark.weekly] * (name not in ON_EVERY_PUSH))
     for name in NAMES

@@ -6,11 +6,11 @@ from types import SimpleNamespace
 from xml.etree import ElementTree
 
 import pytest
-from building import ROOT
 from pictures import box_of, is_sign, shapes_of, signs_of, svgs, words_of
 from sample_drawings import DRAWINGS, FULL
 
 from locks_and_quorums.simulator.drawing.letters import OVER, UNDER
+from locks_and_quorums.website.listing import course_notebooks
 
 ROUNDED = 0.5  # units by which a place may be off
 GROUND = 2  # units of paper around letters, which would eat the edge of a box
@@ -36,7 +36,7 @@ def as_drawing(html):
 
 STORED = {
     f"{path.stem} {number}": as_drawing(html)
-    for path in sorted((ROOT / "book").glob("*.ipynb"))
+    for path in course_notebooks()
     for number, html in enumerate(figures_in(path), 1)
 }
 IMAGES = [(name, drawn) for name in STORED for drawn in (0, 1)]

@@ -5,6 +5,7 @@ from types import SimpleNamespace
 import nbformat
 import pytest
 from bs4 import BeautifulSoup
+from building import pages_of_the_book
 from docutils import nodes
 from docutils.utils import new_document
 from small_chapter import GLOSSARY, build_chapter, chapter, write_chapter
@@ -205,7 +206,7 @@ def test_every_notebook_is_written_anew_when_a_sentence_was_mended(tmp_path):
 
 
 def test_a_lab_says_at_the_top_that_it_is_a_recording(site):
-    labs = [read(site, f"book/{path.stem}") for path in site.glob("book/lab-*.html")]
+    labs = [read(site, page) for page in pages_of_the_book() if "/lab-" in page]
     notes = [lab.select("h1 ~ p.ch-meta")[1] for lab in labs if lab.article]
 
     assert len(notes) > 15
