@@ -13,6 +13,7 @@ from nbformat.v4 import (
     new_raw_cell,
 )
 
+from locks_and_quorums.compat.aliases import PACKAGES
 from locks_and_quorums.edition import write_edition
 
 SECRET = "the marks"
@@ -198,6 +199,15 @@ def test_an_ordinary_notebook_keeps_its_cells_and_gets_no_setup(book):
     assert "attachments" not in title
     assert picture.attachments == pasted["attachments"]
     assert "\n- [Mine](lab-1.ipynb)" in book.cells("00-start-here")[-3].source
+
+
+@pytest.mark.parametrize("name", ["locks_and_quorums", *PACKAGES])
+def test_importing_the_course_by_any_name_brings_the_setup_cell(book, name):
+    book.add_notebook("book/mine", "# Mine", new_code_cell(f"from {name} import x"))
+
+    book.write("file: book/mine")
+
+    assert "edition-setup" in [cell.id for cell in book.cells("mine")]
 
 
 def test_a_notebook_that_uses_the_course_can_import_it_and_hides_solutions(book):

@@ -98,7 +98,10 @@ def chapter():
     said = new_output("stream", text="4 of 6\n", name="stdout")
     hidden = new_code_cell("draw()", metadata={"tags": ["hide-input"]})
     return new_notebook(
-        metadata={"language_info": {"name": "python", "pygments_lexer": "ipython3"}},
+        metadata={
+            "language_info": {"name": "python", "pygments_lexer": "ipython3"},
+            "course": {},
+        },
         cells=[
             new_markdown_cell(FIRST),
             drawn(

@@ -2,9 +2,10 @@
 
 import json
 from fnmatch import fnmatch
+from urllib.parse import quote, unquote
 
 import yaml
-from building import pages_of_the_book
+from building import listed_pages, pages_of_the_book
 
 from locks_and_quorums.website.lightpage.searching import weight_of
 
@@ -18,7 +19,7 @@ def test_every_page_is_known_with_its_title(site):
     pages = known(site)
 
     assert {address for address, *_ in pages} == {
-        f"{name}.html" for name in pages_of_the_book() if name != "search"
+        quote(f"{name}.html") for name in listed_pages()
     }
     for _, weight, sections, *_ in pages:
         assert 0 < weight <= 1
@@ -28,7 +29,7 @@ def test_every_page_is_known_with_its_title(site):
 
 def test_each_section_is_reached_by_an_anchor_of_its_page(site):
     for address, _, sections, *_ in known(site):
-        html = (site / address).read_text("utf-8")
+        html = (site / unquote(address)).read_text("utf-8")
         for anchor, *_ in sections[1:]:
             assert f'id="{anchor}"' in html, (address, anchor)
 
