@@ -4,10 +4,13 @@ from pathlib import Path
 
 from locks_and_quorums.layout import PACKAGE, SOURCE, package_files, source_files
 
+# Repeating the install command may do nothing: pip skips a git URL or a wheel whose
+# version is installed, and uvx builds again only for a new commit.
 NOTICE = (
     "This command uses its installed copy of the course, but {file} is different in "
-    "{root}. To use or hand out that version, repeat your install command there, such "
-    "as `pip install .`, and then this one."
+    "{root}. To use or hand out that version, run `pip install .` or "
+    "`pipx install --force .` there, or commit it if you use uvx. Then repeat this "
+    "command."
 )
 
 
