@@ -21,7 +21,7 @@ from .settings import read_config
 
 COURSE_FILES = Path(__file__).with_name("course-files.txt")
 INCLUDED_TEXT = (".txt", ".inc", ".myst", "")
-BACKUP = re.compile(r"(~|#|\.bak|\.orig|\.rej|\.swp)$")
+BACKUPS = ("~", "#", ".bak", ".orig", ".rej", ".swp")
 
 
 def withheld(root: Path, *, to_run: bool = False) -> set[Path]:
@@ -31,7 +31,7 @@ def withheld(root: Path, *, to_run: bool = False) -> set[Path]:
     """
     root = file_at(root, ".")
     files = set(files_under(root / "book"))
-    backups = {p for p in files_under(root / PACKAGE.name) if BACKUP.search(p.name)}
+    backups = {p for p in files_under(root / PACKAGE.name) if p.name.endswith(BACKUPS)}
     reach = _Reach(root)
     private = files - reach.files
     if private:
@@ -40,7 +40,7 @@ def withheld(root: Path, *, to_run: bool = False) -> set[Path]:
         private = unused_drafts(root, files - reach.files, "\n".join(reach.texts))
     if to_run:
         private |= {path for path in files - reach.modules if path.suffix == ".py"}
-    return private | backups | {path for path in files if BACKUP.search(path.name)}
+    return private | backups | {path for path in files if path.name.endswith(BACKUPS)}
 
 
 def course_files(root: Path) -> set[Path]:

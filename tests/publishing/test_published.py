@@ -8,7 +8,8 @@ from building import ROOT, released_pages
 from nbformat.v4 import new_code_cell, new_markdown_cell, new_notebook
 
 from locks_and_quorums.layout import package_files
-from locks_and_quorums.publishing.published import course_files, withheld
+from locks_and_quorums.publishing.listing import exclusions
+from locks_and_quorums.publishing.published import BACKUPS, course_files, withheld
 
 TOPICS = "locks_and_quorums/topics"
 
@@ -206,3 +207,10 @@ def test_the_list_has_every_released_page_and_each_file_that_the_package_reads()
 
     assert not missing, "Add these to locks_and_quorums/publishing/course-files.txt."
     assert len(stubs) >= 9
+
+
+def test_sphinx_copies_no_backup_that_the_wheel_leaves_out():
+    is_excluded = exclusions(ROOT)
+
+    assert all(is_excluded(f"book/static/site.css{end}") for end in BACKUPS)
+    assert not is_excluded("book/static/site.css")
