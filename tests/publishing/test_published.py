@@ -4,7 +4,7 @@ import re
 
 import nbformat
 import pytest
-from building import ROOT, released_pages
+from building import ROOT, listed_pages, released_pages
 from nbformat.v4 import new_code_cell, new_markdown_cell, new_notebook
 
 from locks_and_quorums.layout import package_files
@@ -214,3 +214,12 @@ def test_sphinx_copies_no_backup_that_the_wheel_leaves_out():
 
     assert all(is_excluded(f"book/static/site.css{end}") for end in BACKUPS)
     assert not is_excluded("book/static/site.css")
+
+
+def test_no_code_of_a_listed_chapter_is_withheld():
+    names = {page.removeprefix("book/").replace("-", "_") for page in listed_pages()}
+    topics = {topic for topic in (ROOT / TOPICS).iterdir() if topic.name in names}
+    code = (path for path in withheld(ROOT, to_run=True) if path.suffix == ".py")
+
+    assert topics
+    assert [path for path in code if topics & {*path.parents}] == []
