@@ -37,7 +37,7 @@ RUNS = [
     (10, 12, (20,)),
 ]
 BUSIEST, LONGEST_STALL = RUNS[0][0], RUNS[0][2][0]
-HOUR, MAX_HOURS = 3_600, 4
+HOUR, MAX_HOURS, PROBE_MINUTES = 3_600, 4, 10
 STORM = 40_000  # saved retries, which keep the site down for well over two minutes
 MAX_GROWTH = 100  # retries; at a slower rate, even MAX_HOURS would save too few
 MAX_SHARE = 0.5  # of the solution's budget, beyond which the long run is given up
@@ -154,10 +154,28 @@ def retries_in_stall(site: Site, begin: int) -> int:
     return sum(max(0, second.attempts - BUSIEST) for second in site.history[begin:])
 
 
+def stall_after(
+    minutes: int, answer: Answer, query_ticks: int
+) -> tuple[Judged | Recovery, int] | None:
+    """Return how a late stall ends and its retries, or None if the code is too slow."""
+    site = Site(lose_every=LOSE_EVERY, query_ticks=query_ticks)
+    with CLOCK.following(lambda: EPOCH + site.now / SECOND):
+        site.policy = new_policy(answer)
+        for minute in range(minutes):
+            if answer.runtime.budget.share_spent > MAX_SHARE:
+                return None
+            if minute % 10 == 0 and minutes > PROBE_MINUTES:
+                PROGRESS.get()(f"healthy minute {minute + 1} of {minutes}")
+            site.run(BUSIEST, 60)
+        site.log = [[]] * site.now  # only the stall is replayed
+        result = check_stall(site, BUSIEST, LONGEST_STALL)
+    return result, retries_in_stall(site, minutes * 60)
+
+
 def check_long_uptime(
     answer: Answer, query_ticks: int, retries: dict[int, int]
 ) -> Judged | str:
-    """Stall after some healthy hours, if retries grow with the seconds of uptime.
+    """Stall after some healthy hours, if retries keep growing with the uptime.
 
     Return a failing verdict, or what to add to a pass. Hours take seconds to simulate,
     so other solutions are spared this run.
@@ -166,26 +184,23 @@ def check_long_uptime(
     if many - few <= MAX_GROWTH:
         return ""
     saved_per_hour = HOUR * (many - few) / (long - short)
+    # A large cap or a sliding window grows at first too, but soon levels off.
+    if probe := stall_after(PROBE_MINUTES, answer, query_ticks):
+        result, count = probe
+        without_cap = saved_per_hour * PROBE_MINUTES / 60
+        if not isinstance(result, Judged) and count - few < without_cap / 2:
+            return ""
     hours = min(MAX_HOURS, ceil(STORM / saved_per_hour))
-    site = Site(lose_every=LOSE_EVERY, query_ticks=query_ticks)
-    with CLOCK.following(lambda: EPOCH + site.now / SECOND):
-        site.policy = new_policy(answer)
-        for minute in range(hours * 60):
-            if answer.runtime.budget.share_spent > MAX_SHARE:  # slow, but maybe right
-                return (
-                    f" The same stall caused {few:,} retries after {short} healthy "
-                    f"seconds, and {many:,} after {long}. Your code is too slow to "
-                    f"try it after hours. {CHECK_THE_CAP}"
-                )
-            if minute % 10 == 0:
-                PROGRESS.get()(f"healthy minute {minute + 1} of {hours * 60}")
-            site.run(BUSIEST, 60)
-        site.log = [[]] * site.now  # only the stall is replayed
-        result = check_stall(site, BUSIEST, LONGEST_STALL)
+    if not (long_run := stall_after(hours * 60, answer, query_ticks)):
+        return (  # it may be right
+            f" The same stall caused {few:,} retries after {short} healthy seconds, "
+            f"and {many:,} after {long}. Your code is too slow to try it after hours. "
+            f"{CHECK_THE_CAP}"
+        )
+    result, count = long_run
     growth = (
-        f"After {hours} healthy hour{'s' * (hours > 1)}, a stall caused "
-        f"{retries_in_stall(site, hours * HOUR):,} retries, against {few:,} after "
-        f"{short} healthy seconds"
+        f"After {hours} healthy hour{'s' * (hours > 1)}, a stall caused {count:,} "
+        f"retries, against {few:,} after {short} healthy seconds"
     )
     if isinstance(result, Judged):
         return replace(result, text=f"{growth}. {result.text} {CHECK_THE_CAP}")

@@ -43,9 +43,33 @@ class Repair:
             self.retries += 1
         return True
 """
+SLIDING_WINDOW = """
+import time
+from collections import deque
+
+class Repair:
+    requests, retries = deque(), deque()
+
+    def should_send(self, attempt):
+        now = time.monotonic()
+        for times in self.requests, self.retries:
+            while times and times[0] < now - 120:
+                times.popleft()
+        if attempt > 1 and len(self.retries) >= len(self.requests) / 10 + 10:
+            return False
+        (self.retries if attempt > 1 else self.requests).append(now)
+        return True
+"""
 
 
-@pytest.mark.parametrize("code", [BUDGET.replace("CAP", "10"), SHEDDING])
+@pytest.mark.parametrize(
+    "code",
+    [
+        pytest.param(BUDGET.replace("CAP", "10"), id="small cap"),
+        pytest.param(SHEDDING, id="shedding"),
+        pytest.param(SLIDING_WINDOW, id="sliding window", marks=pytest.mark.slow),
+    ],
+)
 def test_other_answers_need_no_long_run(code):
     judged = judge(NAME, code)
 
@@ -59,7 +83,7 @@ def test_other_answers_need_no_long_run(code):
     [
         pytest.param(LIFETIME_RATIO, False, id="lifetime ratio"),
         pytest.param(LARGE_START, False, id="large start"),
-        pytest.param(BUDGET.replace("CAP", "1000"), True, id="large cap"),
+        pytest.param(BUDGET.replace("CAP", "5000"), True, id="large cap"),
         pytest.param(BUDGET.replace("CAP", "1e9") + DEADLINE, True, id="deadline"),
     ],
 )
@@ -73,7 +97,7 @@ def test_the_long_run_decides(code, passes):
 
 def test_code_that_is_too_slow_for_hours_is_not_called_wrong(monkeypatch):
     monkeypatch.setattr("locks_and_quorums.grading.limits.MAX_TOTAL", 1_000_000)
-    judged = judge(NAME, BUDGET.replace("CAP", "1000"))
+    judged = judge(NAME, BUDGET.replace("CAP", "5000"))
 
     assert judged.ok
     assert "too slow to try it after hours" in judged.text
