@@ -83,6 +83,7 @@ def test_a_bounded_search_says_so_and_draws_only_what_it_checked(bound):
     figure = picture(search(["Ann", "Bob"], **bound))
 
     assert re.search("inconclusive|at most 0 preemptions", figure.caption)
+    assert figure.tone == "plain"
     assert "Bob: returns 2" in steps(figure)
 
 
