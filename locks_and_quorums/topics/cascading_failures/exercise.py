@@ -37,10 +37,11 @@ RUNS = [
     (10, 12, (20,)),
 ]
 BUSIEST, LONGEST_STALL = RUNS[0][0], RUNS[0][2][0]
-HOUR, MAX_HOURS, PROBE_MINUTES = 3_600, 4, 10
+HOUR, MAX_HOURS = 3_600, 4
+PROBES = 5, 10  # healthy minutes
 STORM = 40_000  # saved retries, which keep the site down for well over two minutes
 MAX_GROWTH = 100  # retries; at a slower rate, even MAX_HOURS would save too few
-MAX_SHARE = 0.5  # of the solution's budget, beyond which the long run is given up
+MAX_SHARE = 2 / 3  # of the solution's budget, beyond which the long run is given up
 # Saved solutions may use the names that the hooks were released with.
 OLD_NAMES = {
     "should_send": "sends",
@@ -164,12 +165,23 @@ def stall_after(
         for minute in range(minutes):
             if answer.runtime.budget.share_spent > MAX_SHARE:
                 return None
-            if minute % 10 == 0 and minutes > PROBE_MINUTES:
+            if minute % 10 == 0 and minutes not in PROBES:
                 PROGRESS.get()(f"healthy minute {minute + 1} of {minutes}")
             site.run(BUSIEST, 60)
         site.log = [[]] * site.now  # only the stall is replayed
         result = check_stall(site, BUSIEST, LONGEST_STALL)
     return result, retries_in_stall(site, minutes * 60)
+
+
+def levels_off(answer: Answer, query_ticks: int) -> bool:
+    """Say whether retries stop growing, as with a large cap or a sliding window."""
+    counts = []
+    for minutes in PROBES:
+        probe = stall_after(minutes, answer, query_ticks)
+        if not probe or isinstance(probe[0], Judged):
+            return False
+        counts.append(probe[1])
+    return counts[-1] - counts[0] <= MAX_GROWTH
 
 
 def check_long_uptime(
@@ -181,15 +193,9 @@ def check_long_uptime(
     so other solutions are spared this run.
     """
     (short, few), (long, many) = sorted(retries.items())
-    if many - few <= MAX_GROWTH:
+    if many - few <= MAX_GROWTH or levels_off(answer, query_ticks):
         return ""
     saved_per_hour = HOUR * (many - few) / (long - short)
-    # A large cap or a sliding window grows at first too, but soon levels off.
-    if probe := stall_after(PROBE_MINUTES, answer, query_ticks):
-        result, count = probe
-        without_cap = saved_per_hour * PROBE_MINUTES / 60
-        if not isinstance(result, Judged) and count - few < without_cap / 2:
-            return ""
     hours = min(MAX_HOURS, ceil(STORM / saved_per_hour))
     if not (long_run := stall_after(hours * 60, answer, query_ticks)):
         return (  # it may be right

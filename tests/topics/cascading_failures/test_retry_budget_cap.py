@@ -21,6 +21,8 @@ class Repair:
             self.tokens = min(CAP, self.tokens + 0.1)
 """
 LARGE_START = BUDGET.replace("CAP", "1e9").replace("tokens = 10", "tokens = 1000")
+RISING_CAP = BUDGET.replace("0.1)", "0.5)\n            self.served += 1")
+RISING_CAP = RISING_CAP.replace("CAP", "1000 + self.served / 10") + "    served = 0\n"
 DEADLINE = """
     def should_execute(self, queue_time):
         return queue_time < 0.9
@@ -79,19 +81,20 @@ def test_other_answers_need_no_long_run(code):
 
 @pytest.mark.weekly
 @pytest.mark.parametrize(
-    ("code", "passes"),
+    ("code", "passes", "hours"),
     [
-        pytest.param(LIFETIME_RATIO, False, id="lifetime ratio"),
-        pytest.param(LARGE_START, False, id="large start"),
-        pytest.param(BUDGET.replace("CAP", "5000"), True, id="large cap"),
-        pytest.param(BUDGET.replace("CAP", "1e9") + DEADLINE, True, id="deadline"),
+        pytest.param(LIFETIME_RATIO, False, 2, id="lifetime ratio"),
+        pytest.param(LARGE_START, False, 2, id="large start"),
+        pytest.param(RISING_CAP, False, 1, id="rising cap"),
+        pytest.param(BUDGET.replace("CAP", "5000"), True, 2, id="large cap"),
+        pytest.param(BUDGET.replace("CAP", "1e9") + DEADLINE, True, 2, id="deadline"),
     ],
 )
-def test_the_long_run_decides(code, passes):
+def test_the_long_run_decides(code, passes, hours):
     judged = judge(NAME, code)
 
     assert judged.ok == passes
-    assert "2 healthy hours" in judged.text
+    assert f"After {hours} healthy hour" in judged.text
     assert judged.figure._repr_html_()
 
 
