@@ -28,6 +28,7 @@ PRIVATE = [
     "book/static/site.css~",
     "book/exercises/cases/mine.toml",
     "book/static/site.css.rej",
+    "book/static/exams/key.txt",
     "book/my-draft.ipynb",
     "locks_and_quorums/topics/my_draft/exercise.py",
     "locks_and_quorums/topics/quorums/exercise.py.orig",
@@ -73,7 +74,7 @@ def fork(tmp_path_factory):
         (root / name).parent.mkdir(parents=True, exist_ok=True)
         (root / name).write_text(text)
     config = (root / "_config.yml").read_text("utf-8")
-    excluding = "\nexclude_patterns:\n  - book/exams\n"
+    excluding = "\nexclude_patterns:\n  - book/exams\n  - book/static/exams\n"
     (root / "_config.yml").write_text(
         config.replace("\nexclude_patterns:\n", excluding), "utf-8"
     )
