@@ -6,6 +6,8 @@ from pathlib import Path
 from locks_and_quorums.discovery import NAME
 from locks_and_quorums.layout import PACKAGE, files_under
 
+from .listing import exclusions
+
 QUESTIONS = "questions.yml"
 # What comes before the name of a simulation, an exercise or a question that is used.
 USE = (
@@ -34,7 +36,8 @@ def unused_drafts(root: Path, private: set[Path], published: str) -> set[Path]:
         used = {topic for topic in drafts if _is_used(topic, published)}
         drafts -= used
         for topic in used:
-            if _is_named(_question_ids(topic), published):
+            is_kept_back = exclusions(root)(f"book/{pages[topic].name}")
+            if not is_kept_back and _is_named(_question_ids(topic), published):
                 private.discard(pages[topic])  # its questions link to it
             else:
                 private.update(topic.glob(QUESTIONS))

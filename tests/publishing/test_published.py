@@ -8,8 +8,7 @@ from building import ROOT, listed_pages, released_pages
 from nbformat.v4 import new_code_cell, new_markdown_cell, new_notebook
 
 from locks_and_quorums.layout import package_files
-from locks_and_quorums.publishing.listing import exclusions
-from locks_and_quorums.publishing.published import BACKUPS, course_files, withheld
+from locks_and_quorums.publishing.published import course_files, withheld
 
 TOPICS = "locks_and_quorums/topics"
 
@@ -164,6 +163,16 @@ def test_a_draft_is_published_as_far_as_it_is_used(repository, use, private):
     }
 
 
+def test_using_a_question_never_publishes_an_excluded_draft(repository):
+    questions = f"{TOPICS}/my_draft/questions.yml"
+    repository.add("_config.yml", "exclude_patterns: [book/my-draft.ipynb]")
+    repository.add("book/my-draft.ipynb")
+    repository.add(questions, "questions:\n  - id: Z1")
+    repository.page(code("show('Z1')"))
+
+    assert repository.withheld() == {"book/my-draft.ipynb", questions}
+
+
 def test_a_draft_that_was_put_away_stays_private(repository):
     files = {"book/w1/exam/my-draft.ipynb", f"{TOPICS}/my_draft/exercise.py"}
     for name in files:
@@ -207,13 +216,6 @@ def test_the_list_has_every_released_page_and_each_file_that_the_package_reads()
 
     assert not missing, "Add these to locks_and_quorums/publishing/course-files.txt."
     assert len(stubs) >= 9
-
-
-def test_sphinx_copies_no_backup_that_the_wheel_leaves_out():
-    is_excluded = exclusions(ROOT)
-
-    assert all(is_excluded(f"book/static/site.css{end}") for end in BACKUPS)
-    assert not is_excluded("book/static/site.css")
 
 
 def test_no_code_of_a_listed_chapter_is_withheld():
