@@ -50,8 +50,16 @@ class Use(NamedTuple):
 
 def is_removed(cell: dict[str, Any]) -> bool:
     """Return whether the site leaves out a cell's source."""
-    tags = cell.get("metadata", {}).get("tags", ())
-    return any(tag.replace("_", "-") in ("remove-cell", "remove-input") for tag in tags)
+    return not _tags(cell).isdisjoint(("remove-cell", "remove-input"))
+
+
+def has_removed_part(cell: dict[str, Any]) -> bool:
+    """Return whether the site leaves out a cell's source or any of its output."""
+    return any(tag.startswith("remove-") for tag in _tags(cell))
+
+
+def _tags(cell: dict[str, Any]) -> set[str]:
+    return {tag.replace("_", "-") for tag in cell.get("metadata", {}).get("tags", ())}
 
 
 def is_model_answer(cell: dict[str, Any]) -> bool:

@@ -232,6 +232,15 @@ def test_a_hidden_answer_stays_behind_and_other_hidden_cells_are_named(
     assert [("other.ipynb" in each) for each in notices] == [True] * 2 * (not solutions)
 
 
+@pytest.mark.parametrize("tag", ["remove-output", "remove_stdout", "remove-input"])
+def test_a_notebook_with_any_part_that_the_site_lacks_is_named(book, tag):
+    book.add_notebook("book/hw", new_code_cell("6 * 7", metadata={"tags": [tag]}))
+
+    (notice,) = book.write("file: book/hw", solutions=False)
+
+    assert "hw.ipynb" in notice
+
+
 def test_a_notebooks_own_modules_run_in_the_students_folder(book):
     book.add("book/w1/helper.py", "from lib.sums import total")
     book.add("book/w1/lib/sums.py", "from .parts import a\ntotal = a + 1")
