@@ -8,6 +8,7 @@ import pytest
 from verdicts import judged
 
 from locks_and_quorums.grading import judge, open_task
+from locks_and_quorums.grading.output import ALL_RUNS
 from locks_and_quorums.grading.task import task_names
 
 PREAMBLE = """
@@ -50,6 +51,7 @@ _settings = pickle.loads(pickle.dumps(_Settings()))
 IN_EVERY_FUNCTION = """
 print("called with", {arguments})
 _log.debug("called")
+_log.info("running")
 with _guard:
     sleep(_delay())
 _started: float = monotonic()
@@ -95,6 +97,8 @@ def test_the_verdict_is_unchanged(name, which, capsys):
 
     assert result.ok == (which == "solution"), result.text
     assert wording(result) == wording(plain)
-    assert "INFO:answer:loaded" in result.output
+    # Loading the code is no part of a failing run, whose output is shown alone.
+    assert ("INFO:answer:loaded" in result.output) == (result.output_label == ALL_RUNS)
+    assert "INFO:answer:running" in result.output
     assert "called with" in result.output
     assert capsys.readouterr() == ("", "")
