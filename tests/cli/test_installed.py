@@ -250,7 +250,7 @@ def test_a_command_says_when_the_checkout_has_another_course(from_git, tmp_path)
 
         assert done.returncode == 0
         assert name in done.stderr
-        assert "pip install" in done.stderr
+        assert "`pip install .` or `pipx install --force .`" in done.stderr
 
 
 def test_lab_rejects_a_file_as_its_folder(from_git, tmp_path):

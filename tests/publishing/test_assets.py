@@ -32,7 +32,7 @@ def test_excluding_an_asset_takes_it_off_a_site_that_had_it(tmp_path):
     def published(*patterns):
         settings["exclude_patterns"] += patterns
         (source / "_config.yml").write_text(yaml.safe_dump(settings))
-        site = build(source, output)
+        site = build(ROOT, output, source)
         return {path.read_text() for path in site.rglob("*.csv*")}
 
     assert published() == {*KEYS, *OTHERS}

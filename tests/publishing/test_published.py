@@ -4,7 +4,7 @@ import re
 
 import nbformat
 import pytest
-from building import ROOT, listed_pages, released_pages
+from building import ROOT, released_pages
 from nbformat.v4 import new_code_cell, new_markdown_cell, new_notebook
 
 from locks_and_quorums.layout import package_files
@@ -168,6 +168,7 @@ def test_using_a_question_never_publishes_an_excluded_draft(repository):
     repository.add("_config.yml", "exclude_patterns: [book/my-draft.ipynb]")
     repository.add("book/my-draft.ipynb")
     repository.add(questions, "questions:\n  - id: Z1")
+    repository.add(f"{TOPICS}/raft/x.py")
     repository.page(code("show('Z1')"))
 
     assert repository.withheld() == {"book/my-draft.ipynb", questions}
@@ -218,10 +219,10 @@ def test_the_list_has_every_released_page_and_each_file_that_the_package_reads()
     assert len(stubs) >= 9
 
 
-def test_no_code_of_a_listed_chapter_is_withheld():
-    names = {page.removeprefix("book/").replace("-", "_") for page in listed_pages()}
-    topics = {topic for topic in (ROOT / TOPICS).iterdir() if topic.name in names}
-    code = (path for path in withheld(ROOT, to_run=True) if path.suffix == ".py")
+def test_a_listed_chapter_keeps_its_code_beside_a_draft(repository):
+    draft = {"book/my-draft.ipynb", f"{TOPICS}/my_draft/exercise.py"}
+    for name in *draft, "book/my-chapter.ipynb", f"{TOPICS}/my_chapter/exercise.py":
+        repository.add(name)
+    repository.add("_toc.yml", "root: book/index\nchapters: [{file: book/my-chapter}]")
 
-    assert topics
-    assert [path for path in code if topics & {*path.parents}] == []
+    assert repository.withheld() == draft

@@ -21,8 +21,14 @@ class Repair:
             self.tokens = min(CAP, self.tokens + 0.1)
 """
 LARGE_START = BUDGET.replace("CAP", "1e9").replace("tokens = 10", "tokens = 1000")
-RISING_CAP = BUDGET.replace("0.1)", "0.5)\n            self.served += 1")
-RISING_CAP = RISING_CAP.replace("CAP", "1000 + self.served / 10") + "    served = 0\n"
+RISING_CAP = f"""{BUDGET}
+    served = 0
+
+    def on_result(self, success):
+        if success:
+            self.served += 1
+            self.tokens = min(1000 + self.served / 10, self.tokens + 0.5)
+"""
 DEADLINE = """
     def should_execute(self, queue_time):
         return queue_time < 0.9
