@@ -1,5 +1,7 @@
 """The settings that a reader chooses are judged by a failover, the same each time."""
 
+import re
+
 import pytest
 from listings import assigned_value, listing
 from task_of_a_lab import definitions_of
@@ -83,6 +85,8 @@ def test_settings_that_wait_for_a_silent_follower_stand_still(
     told = said(lab, capsys, names, commit)
 
     assert "Order 3, both unreachable: blocked" in told
+    held = re.findall(r"(?m)^Orders on .*: (.*)", told)
+    assert held == ["1", "1 2"]  # each follower has only what reached it
     assert told.endswith(
         f"Not yet. Nothing is lost, but commits block without {silent}.\n"
     )
