@@ -197,6 +197,38 @@ def test_the_plan_leads_into_a_chapter_and_on_to_its_next_item(lab):
     lab.wait_for("progress")
 
 
+def test_a_sections_task_lists_its_route_from_the_top(lab):
+    name = "consistency-levels"
+    lab.switch_to(name)
+    lab.run_all()
+    miss_in_a_quiz(lab, "D5q")
+    plan = visit(lab, "progress")
+    set_plan(plan, days=1, minutes=90)
+    row = plan.locator(".st-today li", has=lab.page.locator(f"a[href*='{name}.']"))
+    expect(row).to_contain_text("Study a section")
+    row.locator("a").click()
+    lab.wait_for(name)
+    expect(lab.notebook.locator("h1")).to_be_in_viewport()
+
+    steps = lab.cell("set_up(").locator(".st-plan-note li")
+    expect(steps.first).to_contain_text("Try the simulation")
+    lab.screenshot("route")
+    for anchor in "in-short", COURSE.find("D5q").section.partition("#")[2]:
+        lab.cell("set_up(")
+        steps.locator(f"a[href$='#{anchor}']").click()
+        expect_section(lab, f"{name}#{anchor}")
+    lab.cell("set_up(")
+    link = steps.last.get_by_role("link", name="Answer this question")
+    id = link.get_attribute("href").partition("#question-")[2]
+    link.click()
+    form = lab.notebook.locator(f"form[data-question={id}]")
+    form.get_by_role("button", name="Show answer").click()
+
+    expect(lab.cell("**Next:**")).to_contain_text("still a weak topic")
+    expect(row).to_have_attribute("data-done", "true")
+    expect(lab.notebook.locator(".st-plan-step")).to_have_count(0)
+
+
 def test_the_core_and_the_plan_lead_through_the_checklist(lab):
     lab.switch_to("checkout-across-services")
     for name, title in ("checklist", "Design checklist"), ("ticket-booking", "ticket"):
