@@ -87,13 +87,14 @@ def test_a_reader_without_a_plan_gets_no_route(device, server):
     expect(page.locator(".st-app, script[src*=plan-chapter]")).to_have_count(0)
 
 
-def test_the_page_stays_still_when_the_note_above_it_shrinks(reader):
+@pytest.mark.parametrize("from_outside", [False, True])
+def test_the_page_stays_still_when_the_note_above_it_shrinks(reader, from_outside):
     def store(records):
         reader.run(STORE, {PREFIX + k: json.dumps(v) for k, v in records.items()})
 
     def place():
         reader.driver.execute_async_script(NEXT_FRAMES)
-        return reader.run("return arguments[0].getBoundingClientRect().top", button)
+        return reader.run("return arguments[0].getBoundingClientRect().top", below)
 
     now = int(time.time() * 1000)
     reader.has_size(360, 740)
@@ -101,11 +102,16 @@ def test_the_page_stays_still_when_the_note_above_it_shrinks(reader):
     date = reader.run(IN_TWO_DAYS)
     store(quiz_misses(["B2q"], now - 1000))
     store({"setting:interview-date": {"at": now - 1000, "value": date}})
-    reader.run(FOLLOW_LINK, "quorums.html")
-    reader.wait("the route", lambda: reader.count(".st-plan-step a", "Answer"))
-    button = reader.one(".st-plan-step a", "Answer")
-    question = COURSE.find(button.get_attribute("href").split("#question-")[1])
-    reader.run("arguments[0].scrollIntoView({ behavior: 'instant' })", button)
+    if from_outside:
+        reader.open("book/quorums.html")
+        reader.click(".ch-plan-offer button", "Show your plan")
+    else:
+        reader.run(FOLLOW_LINK, "quorums.html")
+    reader.wait("the route", lambda: reader.count(".st-plan-note ol a", "Answer"))
+    link = reader.one(".st-plan-note ol a", "Answer")
+    question = COURSE.find(link.get_attribute("href").split("#question-")[1])
+    below = reader.one("#in-an-interview")
+    reader.run("arguments[0].scrollIntoView({ behavior: 'instant' })", below)
     before = place()
 
     answer = {"id": "e", "at": now, "rev": question.rev, "type": "answer"}
