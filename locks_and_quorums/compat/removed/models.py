@@ -1,5 +1,6 @@
-"""Former names of the simulated network and the history checker."""
+"""Former names of the chapters' models, their network and the history checker."""
 
+import re
 from asyncio import CancelledError
 from collections.abc import Sequence
 from typing import Any
@@ -10,6 +11,7 @@ from locks_and_quorums.simulator.judging.history import Operation
 from locks_and_quorums.simulator.judging.reason import _end, counterexample
 
 Cancelled = CancelledError
+SUGGESTED_CHANGES = re.compile(r"(?m)(?:^\d\. .*<!-- shows: .*-->$\n?)+")
 
 
 def start(self: Host, call: Call[Any]) -> Task:
