@@ -174,7 +174,7 @@ SCENARIOS = {
     "merge-read-markers": {COMPARED: range(7)},
     "move-money-once": {SIMULATED: range(20)},
     "never-skip-a-message": {COMPARED: range(3)},
-    "pay-several-accounts": {COMPARED: range(8)},
+    "pay-several-accounts": {COMPARED: range(9)},
     "read-on-any-device": {STANDBY: range(4)},
     "repair-a-bid": {COMPARED: range(8)},
     "repair-a-claim": {COMPARED: [2, 3], CLOCK: [0, 1, 4, 5]},
@@ -193,7 +193,7 @@ SCENARIOS = {
 EMPTY_STARTERS = ["accept-one-ride", "bid-and-close", "claim-a-run"]
 # The scenarios in which the checker stops a starter at a mistake, before any outcome.
 STOPPED_STARTERS = {
-    "pay-several-accounts": [0, 1, 4, 6, 7],
+    "pay-several-accounts": [0, 1, 4, 6, 7, 8],
     "save-with-a-merge": [2, 6, 8],
     "send-once-in-order": [5, 6, 7, 9, 10, 11],
 }
