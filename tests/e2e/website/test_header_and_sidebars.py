@@ -109,7 +109,7 @@ def test_a_drawer_closes_and_gives_the_focus_back(drawer, way):
     expect(opened).not_to_be_visible()
 
     expect(toggle).to_be_focused()
-    assert toggle.get_attribute("aria-expanded") == "false"
+    expect(toggle).to_have_attribute("aria-expanded", "false")
     toggle.tap()
     expect(opened.locator("nav a").first).to_be_visible()
 
