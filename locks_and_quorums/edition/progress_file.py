@@ -1,7 +1,7 @@
 """Read and replace a notebook folder's progress file. The browser does the merging."""
 
-import codecs
 import errno
+import json
 import os
 import shutil
 import stat
@@ -35,9 +35,8 @@ def read(path: Path) -> Snapshot:
         return Snapshot(None, "")
     if len(data) > MAX_BYTES:
         raise ValueError(f"is over {MAX_BYTES // 1_000_000} MB")
-    is_utf16 = data.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE))
     try:
-        text = data.decode("utf-16" if is_utf16 else "utf-8-sig")
+        text = data.decode(json.detect_encoding(data))
     except UnicodeDecodeError:
         raise ValueError("is damaged, or isn't in UTF-8") from None
     return Snapshot(text, sha256(data).hexdigest())

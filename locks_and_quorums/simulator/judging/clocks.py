@@ -4,19 +4,14 @@ The order decides the verdict, because clients' clocks can be skewed. But a hist
 whose order is an accident of how its file was assembled would get a wrong one.
 """
 
-import re
-from calendar import timegm
+from contextlib import suppress
+from datetime import UTC, datetime
 from itertools import groupby
 from math import inf
 from typing import Any, NamedTuple
 
 from .history import HistoryError, shorten
 
-TIMESTAMP = re.compile(
-    r"(?!0000)(\d{4})-(0[1-9]|1[0-2])-(0[1-9]|[12]\d|3[01])"
-    r"[T ]([01]\d|2[0-4]):([0-5]\d):([0-5]\d|60)(?:[.,](?P<fraction>\d{1,9}))?"
-    r"(?: ?(?:Z|(?P<sign>[+-])(?P<hours>[01]\d|2[0-3])(?::?(?P<minutes>[0-5]\d))?))?"
-)
 NO_TIME = (None, -1)  # Jepsen writes -1 for an event that has none
 
 
@@ -33,11 +28,10 @@ class Span(NamedTuple):
 
 def read_time(value: Any) -> float | None:
     """Return a number that sorts as a number or a timestamp does, or else None."""
-    if isinstance(value, str) and (match := TIMESTAMP.fullmatch(value)):
-        offset = int(match["hours"] or 0) * 3600 + int(match["minutes"] or 0) * 60
-        seconds = timegm(tuple(map(int, match.groups()[:6])))
-        seconds += offset if match["sign"] == "-" else -offset
-        return seconds * 10**9 + int((match["fraction"] or "").ljust(9, "0"))
+    if isinstance(value, str) and ":" in value:  # digits alone could pass for a date
+        with suppress(ValueError):
+            time = datetime.fromisoformat(value.replace(" +", "+").replace(" -", "-"))
+            return time.replace(tzinfo=time.tzinfo or UTC).timestamp()
     return value if isinstance(value, int | float) and value >= 0 else None
 
 

@@ -155,7 +155,7 @@ BAD = [
     ("ann: read() [0, 1]", "no result"),
     ("ann: put(a, 1) [0, 5]\nann: put(b, 1) [1, 6]", "begins before"),
     ("x" * 100_000, "line 1"),
-    (b"\xff\x00", "UTF-8"),
+    (b"Zo\xeb: read()", "UTF-8"),
     (gzip.compress(b"ann: read() -> 1 [0, 1]"), "unpack"),
     (b"PK\x03\x04\x14\x00", "compressed"),
     (None, "NoneType"),
