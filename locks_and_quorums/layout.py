@@ -14,14 +14,7 @@ BUNDLED_SITE = PACKAGE / "site"  # only in a release wheel
 
 # What it takes, besides the package, to build and serve the site.
 SOURCE_FOLDERS = ("book", "tools/runpage")
-SOURCE_FILES = (
-    "_config.yml",
-    "_toc.yml",
-    "LICENSE",
-    "LICENSE-text",
-    "tools/node.py",
-    "tools/serving.py",
-)
+SOURCE_FILES = ("_config.yml", "_toc.yml", "LICENSE", "LICENSE-text")
 GENERATED = {"__pycache__", "_build", "node_modules"}
 
 

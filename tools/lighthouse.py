@@ -25,7 +25,8 @@ from statistics import median
 from harness.browsing import QUIET, find_browser
 from playwright.sync_api import TimeoutError as BrowserTimeoutError
 from playwright.sync_api import sync_playwright
-from serving import serve
+
+from locks_and_quorums.website.serving import serve
 
 ROOT = Path(__file__).resolve().parent.parent
 LIGHTHOUSE = ROOT / "node_modules" / ".bin" / "lighthouse"
@@ -40,10 +41,10 @@ SLOW_NETWORK = {  # what Lighthouse 12 applies for a phone: mobileSlow4G in cons
     "uploadThroughput": 675 * 1024 / 8,
 }
 SLOWER_PROCESSOR = 4  # times
-OPENER = "[data-play], [data-turn], [data-live]"
+OPENER = "[data-play], [data-live]"
 USABLE = """
 new MutationObserver((_, watcher) => {
-    const moves = "[data-play] button:enabled, [data-turn] .xp-knob, .live-player";
+    const moves = "[data-play] button:enabled, .live-player";
     if (!document.querySelector(moves)) return;
     window.usableAfter = performance.now();
     watcher.disconnect();
@@ -55,7 +56,7 @@ USABLE_AND_DRAWN = """Math.max(
     performance.getEntriesByName("first-contentful-paint")[0]?.startTime,
 )"""
 CONTROL = """[data-play] button:enabled:not([aria-disabled=true]):visible,
-[data-turn] input:enabled:visible, [data-live] button[aria-disabled=false]:visible"""
+[data-live] button[aria-disabled=false]:visible"""
 TIME_TAP = """addEventListener("pointerup", ({ timeStamp }) => {
     const afterPaint = () => { window.tapTook = performance.now() - timeStamp; };
     requestAnimationFrame(() => setTimeout(afterPaint));

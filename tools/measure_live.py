@@ -12,7 +12,8 @@ from statistics import median
 
 from harness.browsing import QUIET, find_windowless_browser
 from playwright.sync_api import Page, sync_playwright
-from serving import serve
+
+from locks_and_quorums.website.serving import serve
 
 FIGURE = re.compile(r"""<figure\b[^>]*\bdata-live=["']?([\w-]+)""")
 FRAME_RATE_TARGETS = {1: 60, 4: 30}  # by how many times the CPU is slowed

@@ -14,7 +14,8 @@ from statistics import median
 
 from harness.browsing import QUIET, find_browser
 from playwright.sync_api import sync_playwright
-from serving import serve
+
+from locks_and_quorums.website.serving import serve
 
 ROOT = Path(__file__).resolve().parent.parent
 CHAPTER = "book/race-conditions.html"

@@ -20,7 +20,8 @@ ROOT = Path(__file__).resolve().parent.parent
 sys.path[:0] = [str(ROOT / "tests"), str(ROOT / "tests/support")]
 
 from e2e.website import test_weight  # noqa: E402
-from serving import serve  # noqa: E402
+
+from locks_and_quorums.website.serving import serve  # noqa: E402
 
 CHAPTER = "book/race-conditions"
 CHAPTERS = [name for name in test_weight.NOTEBOOKS if not test_weight.is_lab(name)]

@@ -9,7 +9,8 @@ from statistics import median
 
 from harness.browsing import QUIET, find_windowless_browser
 from playwright.sync_api import sync_playwright
-from serving import serve
+
+from locks_and_quorums.website.serving import serve
 
 ATTEMPTS = 10_000
 ROUNDS = 7

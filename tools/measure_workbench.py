@@ -11,8 +11,8 @@ from statistics import median
 
 from harness.browsing import find_windowless_browser
 from playwright.sync_api import sync_playwright
-from serving import serve
 
+from locks_and_quorums.website.serving import serve
 from locks_and_quorums.workbench import drawings, table
 
 # A task queued from an animation frame runs after that frame has been painted.

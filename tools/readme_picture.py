@@ -7,7 +7,8 @@ from pathlib import Path
 from harness.browsing import QUIET, find_windowless_browser
 from PIL import Image
 from playwright.sync_api import Page, sync_playwright
-from serving import serve
+
+from locks_and_quorums.website.serving import serve
 
 ROOT = Path(__file__).resolve().parent.parent
 SITE = ROOT / "_build" / "html"

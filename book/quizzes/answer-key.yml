@@ -1,6 +1,6 @@
 # The usual answers: quiz answers as they circulate, each with a
 # short topic of ours and our verdict on it (holds, condition, false). A question quotes
-# its answer in `usual.phrase`; the map and `python -m selfcheck lint` read the rest.
+# its answer in `usual.phrase`; the map and the lint read the rest.
 version: 1
 sections:
   A: Concurrency and locks

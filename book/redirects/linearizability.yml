@@ -7,7 +7,7 @@ not-the-strongest: linear-strongest
 your-turn-may-n1-answer: linear-your-turn
 on-the-real-thing: linear-real
 further-four-promises-told-apart-by-three-small-programs: linear-weaker
-further-an-old-answer-can-be-sequentially-consistent: archive/old-but-in-order.html
+further-an-old-answer-can-be-sequentially-consistent: top
 look-for-the-linearization-point: linear-ask
-linear-sequential: archive/old-but-in-order.html
-going-further-write-a-sequentially-consistent-history: archive/old-but-in-order.html
+linear-sequential: top
+going-further-write-a-sequentially-consistent-history: progress.html#retired

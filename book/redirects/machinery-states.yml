@@ -1,1 +1,2 @@
 every-state: top
+states-as-data: top

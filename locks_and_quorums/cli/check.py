@@ -8,7 +8,8 @@ from pathlib import Path
 from string import Template
 from typing import Any
 
-from locks_and_quorums.simulator import HistoryError, check_history, judge_history
+from locks_and_quorums.layout import PACKAGE
+from locks_and_quorums.simulator import HistoryError, check_history
 from locks_and_quorums.simulator.judging.pasted import MAX_SIZE, read_histories
 from locks_and_quorums.simulator.judging.report import HistoryReport
 
@@ -17,6 +18,7 @@ from .errors import CommandError
 EXIT_CODES = {"linearizable": 0, "not linearizable": 1, "bad input": 2, "undecided": 3}
 ASCII_PUNCTUATION = str.maketrans({"→": "->", "…": "...", "’": "'"})
 OUT_OF_MEMORY = HistoryReport("undecided", "Undecided: the checker ran out of memory.")
+STYLE = PACKAGE / "figures/static/simulation.css"
 PAGE = Path(__file__).with_name("diagram.html")
 
 
@@ -51,10 +53,12 @@ def _check(
         value, text = _initial_value(initial), _read(file)
         if not draw:
             return check_history(text, value, limit=limit), ""
-        drawing = judge_history(text, value, limit=limit)
+        from locks_and_quorums.figures.history import history_diagram  # slow to load
+
+        drawing = history_diagram(text, value, limit=limit)
     except HistoryError as error:
         return HistoryReport("bad input", f"Bad input: {error}"), ""
-    return drawing.verdict, drawing._repr_html_() if drawing.svg else ""
+    return drawing.verdict, drawing._repr_html_() if drawing.steps else ""
 
 
 def _is_input(output: Path, file: str) -> bool:
@@ -119,7 +123,9 @@ def _write_page(path: Path, file: str, report: HistoryReport, figure: str) -> No
     page = Template(PAGE.read_text("utf-8")).substitute(
         name=escape("Standard input" if file == "-" else Path(file).name),
         status=report.status,
-        figure=figure or f"<p>{escape(report.message)}</p>",
+        style=STYLE.read_text("utf-8"),
+        figure=figure.replace("<details>", "<details open>")
+        or f"<p>{escape(report.message)}</p>",
     )
     try:
         path.write_text(page, "utf-8", errors="backslashreplace")

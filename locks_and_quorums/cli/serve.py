@@ -2,9 +2,8 @@
 
 import signal
 
-import serving
-
 from locks_and_quorums.layout import BUNDLED_SITE, SOURCE
+from locks_and_quorums.website import serving
 
 from .site_cache import cache_folder, cached_site
 

@@ -22,7 +22,7 @@ from .errors import (
 )
 from .facts import explained, unless
 from .payments import Payments
-from .postgres import Postgres
+from .postgres.postgres import Postgres
 from .queues import Queue
 from .redis_commands import COMPARE_AND_DELETE
 from .redis_store import Redis

@@ -1,8 +1,10 @@
 """Check a history for linearizability, and draw the verdict as an interval diagram."""
 
 from collections.abc import Mapping, Sequence
+from dataclasses import replace
 from html import escape
-from itertools import accumulate
+from itertools import accumulate, pairwise
+from math import ceil
 from typing import Any
 
 from locks_and_quorums.simulator.judging.history import Operation, shorten
@@ -10,32 +12,43 @@ from locks_and_quorums.simulator.judging.pasted import parse_history
 from locks_and_quorums.simulator.judging.report import HistoryReport, check_parsed
 
 from .scenes import Drawing, Interval, interval_diagram
+from .scenes.shapes import svg
 from .scenes.text import wrap
 
-MAX_DRAWN = 16  # operations
+MAX_DRAWN = 40  # operations
 LABEL_WIDTH = 200
+ROW = 12  # calls and returns in one row of a diagram, beyond which labels collide
 
 
 class HistoryDiagram(Drawing):
     """A history's drawing, with its operations as text and the checker's report."""
 
     def __init__(
-        self, drawing: Drawing, steps: Sequence[str], verdict: HistoryReport
+        self,
+        rows: Sequence[Drawing],
+        caption: str,
+        steps: Sequence[str],
+        verdict: HistoryReport,
     ) -> None:
-        # The drawing's own description has positions, where the steps have real times.
-        parts = [part._replace(description="") for part in drawing.parts]
-        if parts:
-            parts[0] = parts[0]._replace(description="; ".join(steps))
-        super().__init__(parts, drawing.height, drawing.caption)
-        self.steps, self.verdict = steps, verdict
+        super().__init__([], 0, caption)
+        self.rows, self.steps, self.verdict = rows, steps, verdict
 
     def _repr_html_(self) -> str:
         if not self.steps:
             return f"<p>{escape(self.caption)}</p>"
+        canvases = []
+        for number, row in enumerate(self.rows):
+            # A row's own description has positions, where the steps have real times.
+            said = "The timeline continues." if number else "; ".join(self.steps)
+            first, *rest = (part._replace(description="") for part in row.parts)
+            drawn = svg([first._replace(description=said), *rest], row.height)
+            canvases.append(f'<div class="sim-canvas">{drawn}</div>')
         items = "".join(f"<li>{escape(step)}</li>" for step in self.steps)
-        summary = "<summary>Show the operations as text</summary>"
-        fold = f"<details>{summary}<ol>{items}</ol></details>"
-        return super()._repr_html_().replace("</figcaption>", f"{fold}</figcaption>")
+        return (
+            f'<figure class="sim-diagram">{"".join(canvases)}'
+            f"<figcaption>{escape(self.caption)}<details><summary>Show the operations "
+            f"as text</summary><ol>{items}</ol></details></figcaption></figure>"
+        )
 
 
 def _bars(operations: Sequence[Operation]) -> dict[Operation, tuple[int, int]]:
@@ -88,8 +101,36 @@ def _intervals(
     return intervals
 
 
+def _part_between(bar: Interval, start: float, end: float) -> Interval:
+    has_point = bar.point is not None and start <= bar.point < end
+    return replace(
+        bar,
+        start=max(bar.start, start),
+        end=min(bar.end, end),
+        label="…" * (bar.start < start) + bar.label + "…" * (bar.end > end),
+        point=bar.point if has_point else None,
+    )
+
+
+def _rows(bars: Sequence[Interval]) -> list[Drawing]:
+    """Wrap a long timeline like text, breaking it between two calls or returns."""
+    places = int(max(each.end for each in bars)) + 1
+    count = ceil(places / ROW)
+    breaks = [places * number // count - 0.5 for number in range(count + 1)]
+    return [
+        interval_diagram(
+            [
+                _part_between(b, start, end)
+                for b in bars
+                if start < b.end and b.start < end
+            ]
+        )
+        for start, end in pairwise(breaks)
+    ]
+
+
 def history_diagram(
-    text: str, initial: Any = None, *, limit: int | None = None
+    text: str | bytes, initial: Any = None, *, limit: int | None = None
 ) -> HistoryDiagram:
     """Check a history as `check_history` does, and draw it, or an excerpt if it's long.
 
@@ -101,7 +142,7 @@ def history_diagram(
     report = check_parsed(parse_history(text, initial), limit=limit)
     shown, bad, caption = list(report.excerpt), report.violation, report.message
     if not shown:
-        return HistoryDiagram(Drawing([], 0, caption), [], report)
+        return HistoryDiagram([], caption, [], report)
     if len(shown) > MAX_DRAWN:
         end = shown.index(bad) + 1 if bad else len(shown)
         shown = shown[:end][-MAX_DRAWN:]
@@ -120,4 +161,10 @@ def history_diagram(
     ]
     # Lanes are sorted by name, so that editing a time doesn't swap them.
     intervals = sorted(_intervals(shown, numbers, bad), key=lambda each: each.lane)
-    return HistoryDiagram(interval_diagram(intervals, caption), steps, report)
+    rows = _rows(intervals)
+    if len(rows) > 1:
+        caption += " Each timeline continues the one above it."
+    return HistoryDiagram(rows, caption, steps, report)
+
+
+judge_history = history_diagram  # its name in `simulator`

@@ -26,7 +26,6 @@ class Clock:
 
     def reset(self) -> None:
         """Go back to the epoch."""
-        self.was_read = False
         self._elapsed: Callable[[], float] = lambda: 0
         self._wall_offset: Callable[[], float] = lambda: 0
         self._slept: dict[FrameType | None, float] = {}
@@ -56,7 +55,6 @@ class Clock:
 
     def now(self) -> float:
         """Return the simulated time in seconds."""
-        self.was_read = True
         slept = self._slept.get(entry_frame(currentframe()), 0) if self._slept else 0
         return EPOCH + self._elapsed() + slept
 

@@ -14,8 +14,8 @@ from .task import judge, open_task, task_names
 
 HINTS = 2
 FEWEST = 3  # right solutions, and wrong ones
-SIMULATOR = {"locks_and_quorums.simulator", "minicluster"}
-SEARCHES = {"search", "reach", "explore"}
+SIMULATOR = "locks_and_quorums.simulator"
+SEARCHES = {"search", "explore"}
 
 
 def problems_of(name):
@@ -101,7 +101,7 @@ def _missing(task, cases):
 def _raw_searches(name):
     """Yield (location, problem) for searches that could stop at a limit unnoticed."""
     for node in _nodes(name):
-        if isinstance(node, ast.ImportFrom) and node.module in SIMULATOR:
+        if isinstance(node, ast.ImportFrom) and node.module == SIMULATOR:
             for search in sorted(SEARCHES & {alias.name for alias in node.names}):
                 yield (
                     f"{_file(name)}:{node.lineno}",

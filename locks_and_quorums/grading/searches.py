@@ -3,7 +3,7 @@
 A search that stops early has found no violation, which is easily mistaken for a pass.
 """
 
-# The parts of minicluster used here have no annotations.
+# The parts of the simulator used here have no annotations.
 # mypy: allow-untyped-calls
 
 from typing import Any
@@ -30,5 +30,5 @@ def search(*args: Any, **options: Any) -> Any:
 
 
 def explore(*args: Any, **options: Any) -> Any:
-    """Run `minicluster.explore` to completion."""
+    """Run `simulator.explore` to completion."""
     return require_complete(simulator.explore(*args, **options))

@@ -60,8 +60,8 @@ def _words_by_line(cell: str) -> list[list[str]]:
 def task_name(cell: str) -> str | None:
     r"""Return the name on a cell's first ``%%task`` line, or None if it has none.
 
-    >>> task_name("import math\n\xa0%%task\xa0which-lock  # done")
-    'which-lock'
+    >>> task_name("import math\n\xa0%%task\xa0plan-a-write  # done")
+    'plan-a-write'
     """
     if "%%task" not in re.sub(_INVISIBLE, "", cell):
         return None  # every cell of a notebook comes here, and masking can be slow
@@ -72,7 +72,7 @@ def task_name(cell: str) -> str | None:
 def as_python(cell: str) -> str:
     r"""Return a cell's code as plain Python. Doing so again changes nothing.
 
-    >>> as_python("%%task which-lock\nx = 1"), as_python("x = 1\n%%task which-lock")
+    >>> as_python("%%task plan-a-write\nx = 1"), as_python("x = 1\n%%task plan-a-write")
     ('x = 1', 'x = 1\n# %%task')
     """
     if _FIRST_PROMPT.search(mask_strings(cell)):
@@ -106,10 +106,10 @@ def own_code(cell: str) -> str:
 def normalize_magic(lines: list[str]) -> list[str]:
     r"""Have IPython find ``%%task`` anywhere in a cell; leave other cells alone.
 
-    >>> normalize_magic(["\xa0%%task\xa0which-lock\n", "\xa0x = 1\n"])
-    ['%%task which-lock\n', '\xa0x = 1\n']
-    >>> normalize_magic(["import math\n", "%%task which-lock\n"])
-    ['%%task which-lock\n', 'import math\n', '%%task which-lock\n']
+    >>> normalize_magic(["\xa0%%task\xa0plan-a-write\n", "\xa0x = 1\n"])
+    ['%%task plan-a-write\n', '\xa0x = 1\n']
+    >>> normalize_magic(["import math\n", "%%task plan-a-write\n"])
+    ['%%task plan-a-write\n', 'import math\n', '%%task plan-a-write\n']
     """
     cell = "\n".join(line.removesuffix("\n") for line in lines)
     if (name := task_name(cell)) is None:

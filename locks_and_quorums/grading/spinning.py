@@ -1,6 +1,6 @@
 """Find a client that retries forever, which would keep a search from finishing."""
 
-# The parts of minicluster used here have no annotations.
+# The parts of the simulator used here have no annotations.
 # mypy: allow-untyped-calls
 
 from collections.abc import Callable, Iterator

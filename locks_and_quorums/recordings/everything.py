@@ -3,7 +3,7 @@
 import json
 from functools import partial
 
-from locks_and_quorums.layout import BOOK
+from locks_and_quorums.layout import BOOK, SOURCE
 
 from .record import as_text, record
 from .recording import GRAPHS
@@ -11,6 +11,8 @@ from .row_locks import record_row_locks
 from .scenarios import ALL
 
 ROW_LOCKS = BOOK / "recorded" / "row-locks.json"
+# Recordings that no page loads, which tests use as evidence for the chapters' claims.
+EVIDENCE = SOURCE / "tests" / "recordings" / "graphs"
 
 
 def _row_locks(connect):
@@ -21,8 +23,13 @@ def _graph(scenario, connect):
     return as_text(record(scenario, connect))
 
 
+def _file_of(scenario):
+    name = f"{scenario.name}.json"
+    return EVIDENCE / name if (EVIDENCE / name).exists() else GRAPHS / name
+
+
 # By file: the function that makes its text anew, given ``connect``, which opens a
 # psycopg connection as a superuser to a server that nobody else uses.
 RECORDERS = {ROW_LOCKS: _row_locks} | {
-    GRAPHS / f"{scenario.name}.json": partial(_graph, scenario) for scenario in ALL
+    _file_of(scenario): partial(_graph, scenario) for scenario in ALL
 }

@@ -1,6 +1,5 @@
 """What sessions send to PostgreSQL, and what they are told."""
 
-import re
 from dataclasses import dataclass, field
 
 READ_COMMITTED = "READ COMMITTED"
@@ -84,58 +83,3 @@ class Scenario:
     levels: tuple = ALL_LEVELS
     own_levels: dict = field(default_factory=dict)  # by session: where it keeps to one
     first: dict = field(default_factory=dict)  # who moves alone until it has so many
-
-
-TAG = re.compile(r"(UPDATE|DELETE|INSERT 0|SELECT) (\d+)")
-DONE = {"UPDATE": " changed", "DELETE": " deleted", "INSERT 0": " added", "SELECT": ""}
-
-
-def as_told(status):
-    """Return PostgreSQL's answer to a statement as a reader would say it.
-
-    >>> as_told("UPDATE 0"), as_told("INSERT 0 1"), as_told("SELECT 1")
-    ('told: 0 rows changed', 'told: 1 row added', 'told: 1 row')
-    >>> as_told("COMMIT")
-    'told COMMIT'
-    """
-    tag = TAG.fullmatch(status)
-    if not tag:
-        return f"told {status}"
-    rows = "1 row" if tag[2] == "1" else f"{tag[2]} rows"
-    return f"told: {rows}{DONE[tag[1]]}"
-
-
-def in_words(holds):
-    """Return what a session holds as words.
-
-    >>> in_words({"read": {"body": "draft", "version": 12}, "told": "UPDATE 1"})
-    'read draft, version 12, told: 1 row changed'
-    >>> in_words({"read": 1}), in_words({})
-    ('read 1', '')
-    """
-    words = []
-    for name, value in holds.items():
-        if isinstance(value, dict):
-            first, *others = value.items()
-            value = ", ".join([str(first[1]), *(f"{n} {v}" for n, v in others)])
-        words.append(as_told(value) if name == "told" else f"{name} {value}")
-    return ", ".join(words)
-
-
-def believes(name, state):
-    """Return what a session holds in a state of a recording, for `play`.
-
-    >>> believes("Ann", {"actors": {"Ann": {"holds": {"read": 1}}}})
-    'read 1'
-    """
-    return in_words(state["actors"][name]["holds"])
-
-
-def told(state):
-    """Return how a recorded run ended, as a sentence for `play`.
-
-    >>> told({"verdict": {"ok": True, "reason": "sold once"}})
-    'Sold once.'
-    """
-    reason = state["verdict"]["reason"]
-    return f"{reason[0].upper()}{reason[1:]}."

@@ -60,7 +60,7 @@ def test_a_kernel_without_widgets_shows_the_rest_form():
 @pytest.mark.usefixtures("kernel")
 def test_any_other_missing_module_is_told():
     with pytest.raises(ModuleNotFoundError):
-        Greeting(missing="minicluster")._repr_mimebundle_()
+        Greeting(missing="locks_and_quorums.nothing")._repr_mimebundle_()
 
 
 def test_a_shell_without_a_kernel_is_no_notebook(monkeypatch):

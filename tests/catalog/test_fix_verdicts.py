@@ -15,7 +15,6 @@ FULL_RUNS = {
     "coordinator-crash": "deliver-prepare-1 deliver-prepare-2 crash recover "
     "deliver-abort-1 deliver-abort-2",
     "failure-detection": "cut-n1-n2 ping deliver timeout" + " deliver" * 4,
-    "hot-shard": "viral viral viral read",
     "linearizable-reads": "partition elect write commit ack read confirm respond",
     "local-writes": "write-ann-europe write-bob-america replicate-ann-america "
     "forward-bob-europe replicate-bob-america",
@@ -24,7 +23,6 @@ FULL_RUNS = {
     "pessimistic-locking": "ann bob ann ann bob bob",
     "quorum-reads": "start-bob request-bob-r1 request-bob-r2 request-bob-r1-2 "
     "request-bob-r2-2 start-cal request-cal-r2 request-cal-r3",
-    "raft-consensus": "timeout-n3 vote-n3-n1 vote-n3-n2",
     "read-routing": "read-f1 read-f2",
     "split-brain": "partition timeout vote book-Ann book-Bob",
     "transactional-outbox": "commit crash restart publish deliver",
@@ -73,7 +71,6 @@ def test_repeating_the_attack_earns_the_verdict(name):
         ("lease-expiry", "acquire-Ann crash-Ann wait acquire-Bob", False),
         ("cascading-failure", "request-Ann request-Bob request-Ann request-Cal", True),
         ("cascading-failure", "request-Ann request-Cal", False),
-        ("circuit-breaker", "call-Bob call-Ann call-Ann call-Ann", False),
     ],
 )
 def test_only_a_run_that_tests_the_fix_earns_the_verdict(name, run, earned):

@@ -14,7 +14,6 @@ from locks_and_quorums.figures.scenes import Link, Step
 from locks_and_quorums.publishing.listing import course_notebooks
 from locks_and_quorums.simulator import search
 from locks_and_quorums.topics.template_chapter import diagram as read_replica
-from locks_and_quorums.website.archive.pages import retired
 
 
 @pytest.fixture(scope="module", params=SIMULATIONS)
@@ -97,7 +96,7 @@ def test_an_unknown_node_is_reported_with_file_and_line(monkeypatch):
 
 
 @pytest.mark.slow
-def test_every_simulation_is_on_a_page_or_in_the_archive():
+def test_every_simulation_is_on_a_page():
     names = set(files_by_name("simulation"))
     pages = "".join(path.read_text("utf-8") for path in ROOT.glob("book/*.md"))
     shown = {name for name in names if f"{{opener}} {name}" in pages}
@@ -105,4 +104,4 @@ def test_every_simulation_is_on_a_page_or_in_the_archive():
         if not path.name.startswith("template-"):  # it borrows a simulation
             shown |= set(find_page(path.name).simulations)
 
-    assert shown == names - set(retired("simulation"))
+    assert shown == names

@@ -13,8 +13,6 @@ import psutil
 import pytest
 from building import NEEDS_RUNNER, ROOT
 
-from locks_and_quorums.compat.aliases import PACKAGES
-
 from .installing import Installation, build_wheel, commit_all, copy_project, read_until
 
 pytestmark = NEEDS_RUNNER
@@ -153,12 +151,13 @@ def test_check_works(installed, tmp_path):
 
 
 def test_the_packages_import_and_find_their_data(installed):
-    program = f"""
-import {", ".join(PACKAGES)}
-from exercises.apart import judge_apart
-assert "data-question" in str(selfcheck.show("A1")._repr_mimebundle_())
+    program = """
+from locks_and_quorums import quiz, recordings
+from locks_and_quorums.grading.apart import judge_apart
+assert recordings.load("write-skew").broken
+assert "data-question" in str(quiz.show("A1")._repr_mimebundle_())
 assert "ZeroDivisionError" in judge_apart("find-the-rule", "1 / 0", 120).text
-print(minicluster.__file__, end="")
+print(quiz.__file__, end="")
 """
     done = installed.run("python", "-c", program)
 
@@ -166,41 +165,18 @@ print(minicluster.__file__, end="")
     assert Path(done.stdout).is_relative_to(installed.prefix)
 
 
-def test_a_readers_live_py_does_not_break_the_course(from_wheel, tmp_path):
-    (tmp_path / "live.py").write_text("print('mine')")
-    course = from_wheel.run("python", "-c", "import selfcheck, openers", cwd=tmp_path)
-    own = from_wheel.run("python", "-c", "import minicluster, live", cwd=tmp_path)
+def test_installing_the_course_runs_nothing_when_python_starts(from_wheel):
+    program = "import sys; print(*sys.modules)"
 
-    assert (course.returncode, course.stdout, course.stderr) == (0, "", "")
-    assert (own.stdout, own.stderr) == ("mine\n", "")
+    assert "locks_and_quorums" not in from_wheel.run("python", "-c", program).stdout
 
 
-def test_installing_the_course_leaves_a_namespace_package_alone(from_wheel, tmp_path):
-    (tmp_path / "labs").mkdir()
-    (tmp_path / "labs/redis.py").write_text("print('mine')")
-    done = from_wheel.run("python", "-c", "import labs.redis", cwd=tmp_path)
-
-    assert (done.stdout, done.stderr) == ("mine\n", "")
-
-
-def test_an_editable_installation_has_the_old_names_as_aliases_only(tmp_path):
+def test_an_editable_installation_uses_the_checkout(tmp_path):
     editable = Installation(tmp_path, f"--editable={ROOT}")
-    (editable.cwd / "labs").mkdir()
-    (editable.cwd / "labs/week1.py").touch()
-    program = "import labs.week1, minicluster; print(minicluster.__file__, end='')"
+    program = "import locks_and_quorums as course; print(course.__file__, end='')"
     done = editable.run("python", "-c", program)
 
-    assert done.stdout == str(ROOT / "locks_and_quorums/simulator/__init__.py")
-
-
-@pytest.mark.parametrize("name", ["exercises.py", "live.py"])
-def test_a_script_can_be_named_like_a_package(from_wheel, tmp_path, name):
-    (tmp_path / name).write_text(
-        "from exercises import judge\nimport openers\nprint(1)"
-    )
-    done = from_wheel.run("python", name, cwd=tmp_path)
-
-    assert (done.stdout, done.stderr) == ("1\n", "")
+    assert done.stdout == str(ROOT / "locks_and_quorums/__init__.py")
 
 
 def test_lab_names_the_extra_that_it_needs(from_git):

@@ -37,8 +37,8 @@ def test_the_history_is_freed_before_the_report(run, monkeypatch, capsys, option
 
         return call
 
-    for name in "check_history", "judge_history":
-        monkeypatch.setattr(check, name, exhaust)
+    monkeypatch.setattr(check, "check_history", exhaust)
+    monkeypatch.setattr("locks_and_quorums.figures.history.history_diagram", exhaust)
     for name in "HistoryReport", "_print", "_write_page":
         monkeypatch.setattr(check, name, needing_memory(getattr(check, name)))
 

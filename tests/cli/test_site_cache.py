@@ -2,12 +2,12 @@
 
 import sys
 
-import node
 import pytest
 
 from locks_and_quorums.cli.errors import CommandError
 from locks_and_quorums.cli.site_cache import cached_site, fingerprint
 from locks_and_quorums.layout import SOURCE_FILES
+from locks_and_quorums.website import node
 
 
 @pytest.fixture

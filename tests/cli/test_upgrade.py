@@ -1,13 +1,10 @@
 """pip upgrades the newest release, and the reader's work comes along."""
 
-import re
-import shutil
-import subprocess
 from types import SimpleNamespace
 
 import nbformat
 import pytest
-from building import ROOT
+from last_release import unpack_release
 
 from locks_and_quorums.grading.task import open_task
 
@@ -15,20 +12,8 @@ from .installing import PROJECT, Installation, commit_all, copy_project
 
 pytestmark = pytest.mark.slow
 
-MANUAL = (ROOT / "docs/maintaining/compatibility.md").read_text("utf-8")
-RELEASE = re.search(r"(?m)^\| [\d.]+ \| `(\w+)`", MANUAL)[1]
 LAB = ["locks-and-quorums", "lab", "--write-only", "--only=A", "notebooks"]
 EXERCISE = "find-the-rule"
-
-
-def unpack_release(folder):
-    archive = folder.with_suffix(".tar")
-    command = ["git", "archive", "--output", archive, RELEASE]
-    if not shutil.which("git") or subprocess.run(command, cwd=ROOT).returncode:
-        pytest.skip(f"this copy of the course has no history back to {RELEASE}")
-    folder.mkdir()
-    subprocess.run(["tar", "-xf", archive, "-C", folder], check=True)
-    return folder
 
 
 def solve_exercise(path):

@@ -20,7 +20,8 @@ from building import build_once
 from harness.browsing import NOISY_FEATURES, find_windowless_browser
 from harness.engine_programs import ENGINES
 from playwright.sync_api import Error, expect, sync_playwright
-from serving import serve
+
+from locks_and_quorums.website.serving import serve
 
 from .engines import QUIET_AND_BRIEF, MissingEngine, at_midday, start
 from .pressing import PLACES, SCREENS, press_at

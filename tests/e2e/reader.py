@@ -11,7 +11,8 @@ from functools import partial
 from selenium.webdriver import Chrome
 from selenium.webdriver.common.action_chains import ActionChains
 from selenium.webdriver.support.wait import WebDriverWait
-from serving import serve
+
+from locks_and_quorums.website.serving import serve
 
 from .watching import FRAMED, watched
 

@@ -9,7 +9,7 @@ asked for and does not have. So one list holds all complaints, whatever the engi
 from functools import partial
 from http import HTTPStatus
 
-from serving import Pages
+from locks_and_quorums.website.serving import Pages
 
 HEARD = "/heard"
 FRAMED = "/without-a-script?"

@@ -132,7 +132,7 @@ def test_the_image_has_the_package_and_command_under_another_home(tmp_path):
     assert "On Binder" in (image / "book/00-start-here.ipynb").read_text("utf-8")
 
     student = {"cwd": tmp_path, "env": env | {"HOME": tmp_path}, "check": True}
-    subprocess.run(["python", "-c", "import locks_and_quorums, minicluster"], **student)
+    subprocess.run(["python", "-c", "import locks_and_quorums"], **student)
     subprocess.run(["locks-and-quorums", "lab", "--write-only", "course"], **student)
     start = (tmp_path / "course/00-start-here.ipynb").read_text("utf-8")
     assert "progress.json" in start

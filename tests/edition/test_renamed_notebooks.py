@@ -10,7 +10,6 @@ import nbformat
 import pytest
 from building import ROOT
 
-from locks_and_quorums.compat.aliases import PACKAGES
 from locks_and_quorums.edition import write_edition
 from locks_and_quorums.edition.writing import RESTART
 from locks_and_quorums.renames import renamed_pages
@@ -52,11 +51,6 @@ def run(path):
     )
     assert done.returncode == 0, (done.stdout + done.stderr)[-2000:]
     return done.stdout
-
-
-def take_the_old_names(folder):
-    for name in PACKAGES:
-        (folder / f"{name}.py").write_text("OWNER = 'the reader'")
 
 
 @pytest.fixture
@@ -121,14 +115,11 @@ def test_an_old_download_names_the_new_notebook(site):
 
 
 @pytest.mark.slow
-def test_a_released_folder_keeps_edited_notebooks_which_still_run(tmp_path):
+def test_a_released_folder_keeps_an_edited_notebook_byte_for_byte(tmp_path):
     ZipFile(RELEASED_FOLDER).extractall(tmp_path)
     edited = tmp_path / "who-holds-the-lock.ipynb"
-    in_subprocess = [sys.executable, "-S", "-P", "-c", "import minicluster"]
-    add_cell(edited, f"import subprocess; subprocess.check_call({in_subprocess})")
     add_cell(edited, "print('my', 'cell')")
     mine = edited.read_bytes()
-    take_the_old_names(tmp_path)
 
     for _ in range(2):
         edition = write_edition(ROOT, tmp_path)
@@ -140,16 +131,6 @@ def test_a_released_folder_keeps_edited_notebooks_which_still_run(tmp_path):
         for text in (notice, read(edition.start).cells[1].source):
             assert edited.name in text
             assert "distributed-locks.ipynb" in text
-    assert "my cell" in run(edited)
 
     edited.unlink()
     assert edited.name not in json.dumps(read(write_edition(ROOT, tmp_path).start))
-
-
-@pytest.mark.slow
-def test_a_notebook_runs_beside_the_readers_own_modules_and_can_import_them(tmp_path):
-    path = write_edition(ROOT, tmp_path).start.with_name("atomic-updates.ipynb")
-    take_the_old_names(tmp_path)
-    add_cell(path, "import live, recorded, workbench; print(live.OWNER)")
-
-    assert "the reader" in run(path)

@@ -6,7 +6,7 @@ from random import Random
 import pytest
 
 from locks_and_quorums.figures.history import history_diagram, linearization_points
-from locks_and_quorums.simulator import HistoryError
+from locks_and_quorums.simulator import HistoryError, judge_history
 
 HISTORY = """
 Ann: write(10) [0, 1]
@@ -68,8 +68,8 @@ def test_any_history_can_be_drawn(seed):
             lines.append(f"c{client}: {call} [{start}, {end}]")
         diagram = history_diagram("\n".join(lines), 0)
 
-        marked = sum(each.endswith("violation") for each in labels(diagram))
-        assert marked == (0 if diagram.verdict else 1)
+        marked = {each.strip("…") for each in labels(diagram) if "violation" in each}
+        assert len(marked) == (0 if diagram.verdict else 1)
 
 
 def test_a_long_history_shows_the_operations_that_prove_the_violation():
@@ -78,6 +78,20 @@ def test_a_long_history_shows_the_operations_that_prove_the_violation():
 
     assert diagram.caption.endswith("of 101 operations, enough to prove it.")
     assert "read() → 98: violation" in labels(diagram)
+
+
+def test_forty_operations_are_all_labeled_on_several_timelines():
+    letters = [chr(ord("a") + n % 26) for n in range(39)]
+    appends = [
+        f"c{n % 3}: append(k, '{each}') [{2 * n}, {2 * n + 1}]"
+        for n, each in enumerate(letters)
+    ]
+    swapped = "".join([*letters[:-2], *letters[:-3:-1]])
+    diagram = judge_history("\n".join([*appends, f"d: get(k) -> '{swapped}' [98, 99]"]))
+
+    drawn = {each.strip("…") for each in labels(diagram) if "(" in each}
+    assert (len(drawn), len(diagram.steps), len(diagram.rows)) == (40, 40, 7)
+    assert diagram._repr_html_().count("sim-action") == 39  # each point is drawn once
 
 
 def test_long_values_fit_and_markup_stays_text():

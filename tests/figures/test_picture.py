@@ -6,19 +6,11 @@ from html import unescape
 
 import pytest
 
+from locks_and_quorums import network
 from locks_and_quorums.figures import picture, table
 from locks_and_quorums.figures.scenes.geometry import WIDTH
-from locks_and_quorums.simulator import (
-    Crash,
-    Cut,
-    Node,
-    Pause,
-    When,
-    World,
-    call,
-    explore,
-    sleep,
-)
+from locks_and_quorums.network import Crash, Cut, Pause, Server, quorum, sleep
+from locks_and_quorums.simulator import When, explore
 
 
 @dataclass
@@ -152,61 +144,59 @@ def test_too_many_participants_become_a_table():
     assert "<table" in figure._repr_html_()
 
 
-class Replica(Node):
+class Replica(Server):
     value = "old"
 
-    def on_message(self, request, message):
-        if message[0] == "write":
-            self.value = message[1]
-        self.reply(request, self.value)
+    async def read(self):
+        return self.value
+
+    async def write(self, value):
+        self.value = value
+        return value
 
 
 def run(clients, **options):
-    world = World(seed=1, **options)
-    world.add(Replica("r1"), Replica("r2"))
-    for name, client in clients.items():
-        world.start(name, client)
-    world.run()
-    return world
+    servers = {"r1": Replica(), "r2": Replica()}
+    started = {name: client(*servers.values()) for name, client in clients.items()}
+    return network.run(started | servers, **options)
 
 
-def writer():
-    yield call(["r1", "r2"], ("write", "new"), quorum=1, timeout=50)
+async def writer(*replicas):
+    await quorum(1, [each.write("new") for each in replicas])
     return "ok"
 
 
-def reader():
-    yield sleep(5)
-    return (yield call("r2", ("read",)))
+async def reader(r1, r2):
+    await sleep(5)
+    return await r2.read()
 
 
 def test_a_slow_message_slopes_past_what_overtakes_it():
-    def latency(stream, source, target, message):
-        return 20 if (source, target) == ("Ann", "r2") else 1
-
-    world = run({"Ann": writer, "Bob": reader}, latency=latency)
+    world = run({"Ann": writer, "Bob": reader}, slow={("Ann", "r2"): 20})
 
     assert steps(picture(world, "Stale.", unit="ms")) == [
-        "Ann to r2: write new (delayed)",
-        "Ann to r1: write new",
+        "Ann to r2: write(new) (delayed)",
+        "Bob: 0 ms: sleeps 5",
+        "Ann to r1: write(new)",
+        "r1: 1 ms: value = new",
         "r1 to Ann: new",
         "Ann: 2 ms: returns ok",
-        "Bob to r2: read",
+        "Bob to r2: read()",
         "r2 to Bob: old",
         "Bob: 7 ms: returns old",
-        "write new, from Ann, reaches r2",
+        "write(new), from Ann, reaches r2",
+        "r2: 20 ms: value = new",
         "r2 to Ann: new",
     ]
 
 
-def test_faults_and_lost_and_repeated_messages_are_drawn():
+def test_faults_and_lost_messages_are_drawn():
     faults = [Cut("Ann", "r2", until=9), Pause("Bob", 1, 10), Crash("r1", at=30)]
-    world = run({"Ann": writer, "Bob": reader}, latency=1, faults=faults, duplication=1)
+    world = run({"Ann": writer, "Bob": reader}, faults=faults)
 
     assert {
         "partition Ann ↔ r2",
-        "Ann to r2: write new (lost)",
-        "Ann to r1: write new (again)",
+        "Ann to r2: write(new) (lost)",
         "Bob: pauses",
         "healed",
         "r1: crashes",
@@ -217,19 +207,18 @@ def test_a_message_is_lost_after_the_crash_that_loses_it():
     world = run({"Ann": writer}, latency=10, faults=[Crash("r1", at=5)])
 
     said = steps(picture(world))
-    assert said.index("r1: crashes") < said.index("Ann to r1: write new (lost)")
+    assert said.index("r1: crashes") < said.index("Ann to r1: write(new) (lost)")
 
 
 def test_a_long_run_keeps_its_start_and_its_end():
-    def chatty():
+    async def chatty(*replicas):
         for number in range(300):
-            yield call(["r1", "r2"], ("write", number), quorum=1)
+            await quorum(1, [each.write(number) for each in replicas])
         return "done"
 
-    world = run({"Ann": chatty}, latency=lambda stream, *_: stream.randint(1, 90))
-    said = steps(picture(world))
+    said = steps(picture(run({"Ann": chatty}, slow={("Ann", "r2"): 9})))
 
-    assert "write 0" in said[0]
+    assert "write(0)" in said[0]
     assert "Ann: returns done" in said
     assert len(said) < 120
 

@@ -133,7 +133,7 @@ def test_in_a_process_of_its_own_it_reaches_nothing(
     assert capfd.readouterr() == ("", "")
 
 
-@pytest.mark.parametrize("name", ["find-the-rule", "retry-without-loss"])
+@pytest.mark.parametrize("name", ["find-the-rule", "sell-under-a-lock"])
 def test_a_process_of_its_own_says_the_same(name):
     task = open_task(name)
 
@@ -156,11 +156,8 @@ def test_a_diagram_survives_the_trip_from_the_grading_process():
 
 
 def test_so_many_steps_are_refused_as_such(monkeypatch):
-    monkeypatch.setattr("locks_and_quorums.grading.races.MOST_STATES", 500)
-    steps = "\n".join(f"    yield 'step {n}'" for n in range(40))
-    source = f"def place_order(shop, number, n):\n{steps}"
-
-    judged = judge("two-units-once", source)
+    monkeypatch.setattr("locks_and_quorums.grading.races.MOST_STATES", 5)
+    judged = judge("sell-under-a-lock", open_task("sell-under-a-lock").solution)
 
     assert not judged.ok
     assert "inconclusive" in judged.text

@@ -7,7 +7,7 @@ import sys
 import pytest
 from building import ROOT
 
-FILE = "locks_and_quorums/compat/exercises/order_the_locks.py"
+FILE = "locks_and_quorums/topics/race_conditions/exercise.py"
 
 
 @pytest.fixture
@@ -16,7 +16,7 @@ def lint(tmp_path):
     shutil.copytree(ROOT / "locks_and_quorums", tmp_path / "locks_and_quorums")
     path = tmp_path / FILE
 
-    def run(old, new, name="order-the-locks"):
+    def run(old, new, name="find-the-rule"):
         text = path.read_text("utf-8")
         assert old in text
         path.write_text(text.replace(old, new), "utf-8")
@@ -38,23 +38,17 @@ def line_of(words):
 
 
 def test_a_repair_that_fails_is_named_with_its_line(lint):
-    done = lint("sorted([source, target])", "[source, target]")
+    done = lint(' or shop.stock != shop.had - sold\n"', '\n"')
 
     first = done.stdout.splitlines()[0]
     assert done.returncode == 1
-    assert first.startswith(f"{FILE}:{line_of('sort the rows')}: order-the-locks: ")
-    assert "'sort the rows' should pass" in first
+    assert first.startswith(f"{FILE}:{line_of('both comparisons')}: find-the-rule: ")
+    assert "'both comparisons' should pass" in first
 
 
 def test_a_trick_that_passes_is_named_with_its_line(lint):
-    starter = "    yield from lock(bank, source)\n    yield from lock(bank, target)\n"
-    right = (
-        "    for row in sorted([source, target]):\n        yield from lock(bank, row)\n"
-    )
-    done = lint(
-        f'STARTER = """\ndef transfer(bank, source, target, amount):\n{starter}',
-        f'STARTER = """\ndef transfer(bank, source, target, amount):\n{right}',
-    )
+    right = "not 0 <= shop.stock == shop.had - len(shop.sold_to)"
+    done = lint('shop.stock < 0\n"', f'{right}\n"')
 
     assert done.returncode == 1
     assert "'the starter' should fail" in done.stdout
@@ -66,16 +60,14 @@ def test_a_task_that_lacks_a_hint_is_named(lint):
 
     done = lint("hints=()[:0] + (", 'hints=("One more.",) + (')
     line = line_of("hints=(")
-    assert done.stdout.startswith(
-        f"{FILE}:{line}: order-the-locks: has 3 hints; give 2"
-    )
+    assert done.stdout.startswith(f"{FILE}:{line}: find-the-rule: has 3 hints; give 2")
 
 
 def test_a_file_that_does_not_parse_is_named_with_its_line(lint):
-    done = lint("CIRCLE = {", "CIRCLE = {{")
+    done = lint("SHOPS = [", "SHOPS = [[")
 
     assert done.returncode == 1
-    assert f"{FILE}:{line_of('CIRCLE = {')}: order-the-locks: failed to import" in (
+    assert f"{FILE}:{line_of('SHOPS = [')}: find-the-rule: failed to import" in (
         done.stdout
     )
 
@@ -94,7 +86,7 @@ def test_a_search_that_could_stop_early_is_reported(lint):
 
 
 def test_a_name_that_there_is_not_gets_those_there_are(lint):
-    done = lint("CIRCLE", "CIRCLE", name="nothing")
+    done = lint("SHOPS", "SHOPS", name="nothing")
 
     assert done.stdout.startswith("unknown exercise 'nothing'")
     assert ", find-the-rule, " in done.stdout

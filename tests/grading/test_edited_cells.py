@@ -56,7 +56,10 @@ EDITS = {
         {"site": None, "grade": "without the %%task line"},
     ),
     "line doubled": ("{line}{line}{right}", CORRECT),
-    "another exercise's line": ("{line}%%task which-lock\n{right}", "Line 2.*its own"),
+    "another task's line": (
+        "{line}%%task plan-a-write\n{right}",
+        "Line 2.*its own",
+    ),
     "indented": ("    {line}{indented}", CORRECT),
     "prompts": ("{line}>>> import math\n{right}", CORRECT),
     "fences": ("{line}```python\n{right}```", "Line 2.*Markdown"),

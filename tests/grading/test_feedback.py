@@ -1,56 +1,26 @@
 """What a judge says: which rule was broken, how the run ended, what was tried."""
 
 import re
+from types import SimpleNamespace
 
 import pytest
+from bank_transfers import RULES, transfers
 
 from locks_and_quorums.grading import judge, open_task
+from locks_and_quorums.grading.answer import AnswerError
 from locks_and_quorums.grading.lint import cases_of
+from locks_and_quorums.grading.races import judge_race
 from locks_and_quorums.topics.fencing_tokens import exercise as mend_the_fence
-
-ENDS = [
-    (
-        "which-lock",
-        "the starter",
-        ["file:", "'redlock'", "'none'", "overwrites", "newer", "shortest"],
-        ["Bob reads", "Ann writes", "Bob writes"],
-    ),
-    (
-        "carry-the-position",
-        "forgotten once one follower has it",
-        ["Stale read"],
-        ["Ann", "position 1", "acknowledged", "phone", "f1", "position 0"],
-    ),
-]
-
-
-def wrong_solutions(name):
-    return {case.title: case.code for case in cases_of(name) if not case.passes}
 
 
 def mentions_in_order(text, facts):
     return re.search(".*".join(map(re.escape, facts)), text) is not None
 
 
-@pytest.mark.parametrize(("name", "trick", "fault", "run"), ENDS)
-def test_a_refusal_names_what_happened_and_how_it_ended(name, trick, fault, run):
-    judged = judge(name, wrong_solutions(name)[trick])
+def test_who_is_named_in_what_was_tried():
+    said = judge_race(lambda: transfers(sorted), RULES).text
 
-    assert not judged.ok
-    assert mentions_in_order(judged.text, fault + run), judged.text
-
-
-@pytest.mark.parametrize(
-    ("name", "facts"),
-    [
-        ("release-safely", [" 126 interleavings", "Ann", "Bob", "Cal", "Ann's lease"]),
-        ("two-units-once", [" 6 interleavings", "Ann", "Bob", "Ann (retry)"]),
-    ],
-)
-def test_who_is_named_in_what_was_tried(name, facts):
-    said = judge(name, open_task(name).solution).text
-
-    assert mentions_in_order(said, facts), said
+    assert mentions_in_order(said, [" interleavings", "Ann", "Bob", "Cal"]), said
 
 
 @pytest.mark.slow
@@ -80,18 +50,17 @@ def test_a_counter_is_right_though_its_value_has_come_back():
     assert not mend_the_fence.lost(run.state)
 
 
-@pytest.mark.parametrize(
-    ("name", "value"),
-    [
-        ("two-units-once", "stock"),
-        ("retry-without-loss", "text"),
-        ("order-the-locks", "balance"),
-    ],
-)
-def test_what_is_done_before_the_first_step_is_refused(name, value):
-    judged = judge(name, wrong_solutions(name)["before the first step"])
+def test_what_is_done_before_the_first_step_is_refused():
+    def hasty(bank):
+        bank.locked.append("x")
+        yield "commit"
 
-    assert f"`{value}` before its first `yield`" in judged.text
+    def race():
+        bank = SimpleNamespace(locked=[])
+        return bank, {"Ann": hasty(bank)}
+
+    with pytest.raises(AnswerError, match="`locked` before its first `yield`"):
+        judge_race(race, RULES)
 
 
 @pytest.mark.parametrize(

@@ -29,7 +29,7 @@ def beats():
     HEARTBEAT.reset(token)
 
 
-@pytest.mark.parametrize("name", ["repair-a-ride", "retry-without-loss"])
+@pytest.mark.parametrize("name", ["repair-a-ride", "sell-under-a-lock"])
 def test_a_graders_search_has_a_heartbeat(name, beats):
     _grade(open_task(name), open_task(name).starter)
 

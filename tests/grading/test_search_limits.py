@@ -5,7 +5,6 @@ from functools import partial
 import pytest
 
 from locks_and_quorums import simulator
-from locks_and_quorums.compat.exercises import which_lock
 from locks_and_quorums.designs import Design
 from locks_and_quorums.grading import judge, open_task
 from locks_and_quorums.grading.task import task_names
@@ -20,7 +19,6 @@ def limited(search, *args, **options):
 @pytest.mark.parametrize("name", SEARCHING)
 def test_a_correct_solution_is_inconclusive_at_the_limit(name, monkeypatch):
     solution = open_task(name).solution
-    which_lock.searched.cache_clear()
     for search in ("search", "explore"):
         original = getattr(simulator, search)
         monkeypatch.setattr(simulator, search, partial(limited, original))

@@ -16,10 +16,8 @@ from locks_and_quorums.grading.answer import AnswerError
 from locks_and_quorums.grading.progress import LONG_LOOP
 from locks_and_quorums.grading.task import task_names
 from locks_and_quorums.publishing.listing import course_notebooks
-from locks_and_quorums.website.archive.pages import retired
 
 NAMES = list(task_names())
-ARCHIVED = retired("exercise")
 COSTLY = {
     "accept-one-ride",
     "bid-and-close",
@@ -38,14 +36,7 @@ COSTLY = {
     "top-up-by-webhook",
 }
 QUICK_IF_CHEAP = [
-    pytest.param(name, marks=[pytest.mark.slow] * (name in COSTLY or name in ARCHIVED))
-    for name in NAMES
-]
-# An archived exercise's solution and starter are graded on every push, and so are its
-# released solutions, in tests/compat.
-WEEKLY_IF_ARCHIVED = [
-    pytest.param(name, marks=[pytest.mark.weekly] * (name in ARCHIVED))
-    for name in NAMES
+    pytest.param(name, marks=[pytest.mark.slow] * (name in COSTLY)) for name in NAMES
 ]
 
 
@@ -74,7 +65,7 @@ def test_the_solution_passes_and_the_starter_fails(name):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("name", WEEKLY_IF_ARCHIVED)
+@pytest.mark.parametrize("name", NAMES)
 def test_every_known_solution_gets_its_verdict(name, monkeypatch):
     monkeypatch.setattr(lint, "judge", judged)
 
@@ -83,7 +74,7 @@ def test_every_known_solution_gets_its_verdict(name, monkeypatch):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("name", WEEKLY_IF_ARCHIVED)
+@pytest.mark.parametrize("name", NAMES)
 def test_what_was_tried_is_said_in_a_readers_words(name):
     for source in (case.code for case in lint.cases_of(name) if case.passes):
         said = judged(name, source).text

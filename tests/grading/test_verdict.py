@@ -3,18 +3,11 @@
 import re
 
 import pytest
+from bank_transfers import RULES, transfers
 from bs4 import BeautifulSoup
 
-from locks_and_quorums.compat.exercises.order_the_locks import (
-    lock,
-    move,
-    rules_for,
-    transfers,
-    unlock,
-)
-from locks_and_quorums.compat.figures import play
 from locks_and_quorums.figures import table
-from locks_and_quorums.grading import Judged, judge, magic, open_task
+from locks_and_quorums.grading import Judged, magic, open_task
 from locks_and_quorums.grading.races import judge_race
 from locks_and_quorums.grading.task import task_names
 from locks_and_quorums.grading.verdict import Verdict, in_code
@@ -110,29 +103,8 @@ def test_steps_and_printed_output_are_shown_as_text():
     assert {"2. write", "<script>"} <= set(repr(verdict).splitlines())
 
 
-def source_first(bank, source, target, amount):
-    yield from lock(bank, source)
-    yield from lock(bank, target)
-    yield from move(bank, source, target, amount)
-    unlock(bank, source, target)
+def test_a_race_that_is_not_drawn_lists_its_counterexample():
+    judged = judge_race(transfers, RULES)
 
-
-@pytest.mark.parametrize("is_drawn", [True, False])
-def test_a_race_lists_its_counterexample(is_drawn, monkeypatch):
-    drawer = play if is_drawn else None
-    monkeypatch.setattr("locks_and_quorums.grading.races.play", drawer)
-
-    race = transfers(source_first, (1, 2, 3))
-    judged = judge_race(
-        race,
-        rules_for((1, 2, 3)),
-        name="locks",
-        goal="Deadlock.",
-        shows={"locked": "locked"},
-        believes=lambda *_: "",
-    )
-    monkeypatch.setattr("locks_and_quorums.grading.task._grade", lambda *_: judged)
-
-    steps = judge("order-the-locks", "").steps
-
-    assert sorted(steps) == ["Ann: lock x", "Bob: lock y", "Cal: lock z"]
+    assert sorted(judged.steps) == ["Ann: lock x", "Bob: lock y", "Cal: lock z"]
+    assert judge_race(lambda: transfers(sorted), RULES).ok

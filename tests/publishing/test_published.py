@@ -111,13 +111,13 @@ def test_an_authors_code_and_configured_assets_come_with_what_they_use(repositor
         "logo: book/logo.png\nsphinx: {config: {html_extra_path: [book/extra]}}",
     )
     repository.add("book/exercises/tasks/mine.py", "from ..shared import rule")
-    repository.add("book/openers/mine.py", "from minicluster.protocols import mine")
+    repository.add("book/openers/mine.py", "from protocols import mine")
     private = {
         "book/exercises/cases/mine.toml",
         "book/exercises/key.py",
         "book/extra/a~",
     }
-    used = "exercises/shared.py minicluster/protocols/mine.py logo.png extra/a"
+    used = "exercises/shared.py protocols/mine.py logo.png extra/a"
     for name in *private, *(f"book/{each}" for each in used.split()):
         repository.add(name)
 
@@ -205,18 +205,10 @@ def test_the_list_has_every_released_page_and_each_file_that_the_package_reads()
     read = {
         ROOT / folder / name for name in names for folder in ("book", "book/quizzes")
     }
-    stubs = {
-        p
-        for p in ROOT.glob("book/*.py")
-        if "locks_and_quorums.compat" in p.read_text("utf-8")
-    }
 
-    missing = {
-        *filter(lambda path: path.is_file(), pages | read | stubs)
-    } - course_files(ROOT)
+    missing = {*filter(lambda path: path.is_file(), pages | read)} - course_files(ROOT)
 
     assert not missing, "Add these to locks_and_quorums/publishing/course-files.txt."
-    assert len(stubs) >= 9
 
 
 def test_a_listed_chapter_keeps_its_code_beside_a_draft(repository):

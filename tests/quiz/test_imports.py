@@ -12,14 +12,10 @@ BARE = [sys.executable, "-I", "-S", "-c"]
 CELL = """
 import sys
 sys.path.insert(0, sys.argv[1])
-from types import SimpleNamespace
-from locks_and_quorums.compat.figures import step_through
 from locks_and_quorums.figures import knobs
 from locks_and_quorums.quiz import QuestionError, progress, progress_chart, show
 figure = knobs(lambda n: n // 2 + 1, n=range(3, 8))
-drawing = SimpleNamespace(svg='<svg><g data-step="1"></g></svg>', log=["Ann reads"])
 print(figure._repr_mimebundle_()["text/plain"])
-print(step_through(drawing, name="race")._repr_mimebundle_()["text/plain"])
 """
 
 
@@ -38,7 +34,7 @@ def test_a_chapter_begins_with_the_standard_library_alone():
     done = run(CELL, ROOT)
 
     assert done.stderr == ""
-    assert done.stdout == "Knobs: n (5 settings)\nStep through: race (1 steps)\n"
+    assert done.stdout == "Knobs: n (5 settings)\n"
 
 
 @pytest.mark.parametrize("part", ["quiz", "figures"])

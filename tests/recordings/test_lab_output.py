@@ -4,7 +4,7 @@ import json
 
 import pytest
 
-from locks_and_quorums.recordings.transcripts import output_of, printed
+from locks_and_quorums.recordings.transcripts import output_of
 
 
 @pytest.fixture
@@ -22,22 +22,6 @@ def book(tmp_path):
     lab = tmp_path / "lab-small.ipynb"
     lab.write_text(json.dumps({"cells": [*cells, text]}), "utf-8")
     return tmp_path
-
-
-def test_the_cell_that_holds_the_code_is_quoted(book):
-    assert printed("lab-small", "print(1", book) == "1"
-    assert printed("lab-small", "2, 3", book) == "2 3"
-
-
-@pytest.mark.parametrize(("code", "count"), [("print", 2), ("nothing", 0)])
-def test_code_of_several_cells_or_none_is_refused(book, code, count):
-    with pytest.raises(ValueError, match=f"{count} cells of lab-small hold"):
-        printed("lab-small", code, book)
-
-
-def test_a_cell_that_printed_nothing_is_refused(book):
-    with pytest.raises(ValueError, match="printed nothing"):
-        printed("lab-small", "a = 2", book)
 
 
 def test_a_cell_is_quoted_by_its_id(book):

@@ -1,27 +1,25 @@
-"""Each recording is a graph to be played: small, and without what is by chance."""
+"""Each recording is a graph: small, and without what is by chance."""
 
 import json
 import re
 import subprocess
 import sys
-from html import unescape
 from pathlib import Path
 
 import pytest
+from all_recordings import FOLDERS, load
+from building import ROOT
 
 from locks_and_quorums import recordings
-from locks_and_quorums.compat.either import either
-from locks_and_quorums.compat.figures import play
-from locks_and_quorums.recordings.recording import GRAPHS
 
 KEYS = ["number", "shared", "actors", "moves", "verdict"]
 
 
 def every_recording():
-    for name in recordings.names():
-        stored = json.loads((GRAPHS / f"{name}.json").read_text("utf-8"))
+    for name, folder in FOLDERS.items():
+        stored = json.loads((folder / f"{name}.json").read_text("utf-8"))
         for level in stored["levels"]:
-            yield recordings.load(name, level)
+            yield load(name, level)
 
 
 def named(recording):
@@ -29,9 +27,7 @@ def named(recording):
 
 
 ALL = list(every_recording())
-BROKEN = [recording for recording in ALL if recording.broken]
 each_recording = pytest.mark.parametrize("recording", ALL, ids=named)
-broken_recordings = pytest.mark.parametrize("recording", BROKEN, ids=named)
 
 
 def schedules_of(states, number=0):
@@ -42,7 +38,7 @@ def schedules_of(states, number=0):
 
 @each_recording
 def test_every_schedule_that_was_run_is_a_way_through_the_graph(recording):
-    states = recording.as_data()["states"]
+    states = recording.states
 
     assert schedules_of(states) == recording.schedules == sum(recording.ends.values())
     assert [state["number"] for state in states] == list(range(len(states)))
@@ -68,7 +64,6 @@ def test_who_waits_has_no_move_and_waits_for_another_actor(recording):
 NOBODY_WAITS = {
     "sent-twice": "the INSERTs do not conflict, and each UPDATE commits at once",
     "restock": "the UPDATE fits no committed row",
-    "two-units-one-by-one": "every UPDATE is a transaction by itself",
     "write-skew": "each changes another row",
     "write-skew-one-serializable": "each changes another row",
     "queue-skip-locked": "a row that is locked is passed over",
@@ -108,19 +103,9 @@ def test_what_was_done_is_a_way_to_the_state(recording):
 @each_recording
 def test_nothing_by_chance_is_stored(recording):
     """No process, transaction or port number: none has fewer than four digits."""
-    text = json.dumps(recording.as_data())
+    text = json.dumps(recording.states)
 
     assert re.findall(r"(?<!error )\b\d{4,}\b", text) == []
-
-
-@broken_recordings
-def test_it_can_be_played(recording):
-    shown = play(
-        recording, name=recording.name, goal="Break it.", believes=recordings.believes
-    )._repr_html_()
-
-    states = json.loads(unescape(re.search('data-graph="(.*?)"', shown)[1]))["states"]
-    assert len(states) == len(recording.states)
 
 
 @each_recording
@@ -139,32 +124,9 @@ def test_what_was_not_recorded_is_named():
         recordings.load("conditional-update", "NONE")
 
 
-def test_recordings_behind_a_choice_are_played_as_one():
-    one, other = (
-        recordings.load("check-then-take"),
-        recordings.load("conditional-update"),
-    )
-
-    graph = either({"first SELECT": one, "one UPDATE": other})
-    states = graph.as_data()["states"]
-
-    assert [state["number"] for state in states] == list(range(len(states)))
-    assert schedules_of(states) == one.schedules + other.schedules
-    assert schedules_of(states, states[0]["moves"][1]["to"]) == other.schedules
-    shown = play(graph, name="choice", goal="Sell it twice.")
-    assert states[0]["moves"][shown.way[0]]["label"] == "first SELECT"
-
-
-def test_recordings_of_different_tables_are_not_joined():
-    shop, docs = recordings.load("check-then-take"), recordings.load("version-column")
-
-    with pytest.raises(ValueError, match=r"'docs' begins with .*'version': 12.* but"):
-        either({"shop": shop, "docs": docs})
-
-
 def test_a_chapter_needs_neither_a_server_nor_its_driver():
     """As in the reader's browser: -S leaves out whatever is installed."""
-    code = "from locks_and_quorums.recordings import load; print(load('restock'))"
+    code = "from locks_and_quorums.recordings import load; print(load('write-skew'))"
     book = Path(recordings.__file__).parents[2]
 
     ran = subprocess.run(
@@ -176,4 +138,13 @@ def test_a_chapter_needs_neither_a_server_nor_its_driver():
         check=True,
     )
 
-    assert ran.stdout == ("restock at READ COMMITTED:\n  5 of 6 interleavings fail\n")
+    assert ran.stdout == (
+        "write-skew at READ COMMITTED:\n  18 of 20 interleavings fail\n"
+    )
+
+
+@pytest.mark.parametrize("name", recordings.names())
+def test_the_package_has_only_recordings_that_a_page_loads(name):
+    pages = (path.read_text("utf-8") for path in ROOT.glob("book/*.ipynb"))
+
+    assert any(f'\\"{name}\\"' in page for page in pages), "move it to tests/recordings"

@@ -1,8 +1,9 @@
 """What the chapters say that PostgreSQL does, read from the recordings."""
 
 import pytest
+from all_recordings import load
 
-from locks_and_quorums.recordings import LEVELS, load
+from locks_and_quorums.recordings import LEVELS
 
 READ_COMMITTED, REPEATABLE_READ, SERIALIZABLE = LEVELS
 
@@ -161,7 +162,10 @@ def test_one_serializable_transaction_does_not_prevent_it():
     mixed = load("write-skew-one-serializable", SERIALIZABLE)
 
     assert (mixed.broken, mixed.schedules) == (18, 20)
-    assert "Ann at SERIALIZABLE, Bob at REPEATABLE READ. One step" in mixed.caption
+    assert (mixed.level, mixed.own_levels) == (
+        "SERIALIZABLE",
+        {"Bob": "REPEATABLE READ"},
+    )
 
 
 def test_workers_take_the_same_job_only_without_a_lock():

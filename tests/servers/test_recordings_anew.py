@@ -5,11 +5,11 @@ import re
 import pytest
 from record_redlock import TARGET
 
-from locks_and_quorums.recordings.everything import RECORDERS
+from locks_and_quorums.recordings.everything import EVIDENCE, RECORDERS
 from locks_and_quorums.recordings.record import record
+from locks_and_quorums.recordings.recording import GRAPHS
 from locks_and_quorums.recordings.run import RecordingError
 from locks_and_quorums.recordings.scenarios import transfers
-from locks_and_quorums.recordings.transcripts import RELEASED
 from locks_and_quorums.servers.postgres import PostgresCluster
 
 SERVER = re.compile('"server": "PostgreSQL [^"]*"')
@@ -34,12 +34,11 @@ def test_a_recording_made_anew_is_the_same_byte_for_byte(path, connect):
 
 
 def test_nothing_is_stored_that_is_not_recorded_anew():
-    (folder,) = {path.parent for path in RECORDERS if path.parent.name == "graphs"}
+    of_others = GRAPHS.parent / "etcd-2.0.json"  # what Jepsen recorded
+    folders = GRAPHS.parent, EVIDENCE, TARGET.parent
 
-    of_others = folder.parent / "etcd-2.0.json"  # what Jepsen recorded
-    stored = {*folder.parent.rglob("*.json"), *TARGET.parent.glob("*.json")}
-    # What released chapters quote is frozen: see compat/test_lab_quotations.py.
-    assert stored == {*RECORDERS, TARGET, of_others, RELEASED}
+    stored = {path for folder in folders for path in folder.rglob("*.json")}
+    assert stored == {*RECORDERS, TARGET, of_others}
 
 
 def test_a_move_that_nothing_ends_is_named(connect, monkeypatch):

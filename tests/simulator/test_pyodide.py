@@ -1,4 +1,4 @@
-"""In Pyodide (CPython in WebAssembly) minicluster does the same as here, to the bit."""
+"""In Pyodide the simulator does the same as here, to the bit."""
 
 import json
 import os
@@ -66,7 +66,7 @@ def test_the_traces_are_the_same_to_the_bit(here, there):
 
 def test_searches_find_the_same(here, there):
     assert there["searches"] == here["searches"]
-    assert len(here["searches"]) == 23
+    assert len(here["searches"]) == 2
 
 
 RUN_TESTS = """

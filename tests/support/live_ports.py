@@ -4,11 +4,11 @@ import json
 import subprocess
 from random import Random
 
-import node
 import pytest
 
 from locks_and_quorums.browser.modules import join
 from locks_and_quorums.figures.live import Action, run
+from locks_and_quorums.website import node
 
 DRIVER = """
 for (const { seed, actions, ticks } of input) {

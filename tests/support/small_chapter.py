@@ -1,7 +1,5 @@
 """A chapter in the second form, small and whole, built by plain Sphinx in its theme."""
 
-import json
-from html import escape
 from pathlib import Path
 
 import nbformat
@@ -46,8 +44,7 @@ race
   Steps whose order matters.
 ```
 """
-GRAPH = escape(json.dumps({"actors": ["Ann", "Bob"]}))
-OPENER = f'<figure data-play="two-buyers" data-graph="{GRAPH}">Ann</figure>'
+OPENER = '<figure data-play="race-condition">Ann</figure>'
 PANDAS = """<div>
 <style scoped>
     .dataframe tbody tr th { vertical-align: top; }
@@ -105,8 +102,9 @@ def chapter():
         cells=[
             new_markdown_cell(FIRST),
             drawn(
-                "from locks_and_quorums.compat.simulations import two_buyers\n"
-                "two_buyers.opener()",
+                "from locks_and_quorums.topics.race_conditions import "
+                "simulation as race\n"
+                "race.opener()",
                 OPENER,
             ),
             drawn('show("A1a")'),

@@ -1,7 +1,6 @@
 """`grade` finds an answer wherever it is, and believes only what it reruns."""
 
 import csv
-import json
 import os
 import re
 import shlex
@@ -24,6 +23,7 @@ from handing_in import (
     write,
     zipped,
 )
+from releases.records import read_code
 
 PASS = {"attempts": [{"passed": True}]}
 SAVED = ROOT / "tests/compat/saved_work"
@@ -92,12 +92,11 @@ def test_drafts_do_not_crowd_out_the_code_that_passed(tmp_path):
 
 @pytest.mark.slow
 def test_an_earlier_starter_is_no_attempt_and_hides_no_work(tmp_path):
-    name, release = "buy-with-credit", ROOT / "tests/compat/releases/da7c583c.json"
-    record = json.loads(release.read_bytes())
-    cells = [cell for each in record["notebooks"].values() for cell in each]
-    (starter,) = (cell for cell in cells if cell.startswith(f"%%task {name}"))
+    name = "buy-with-credit"
+    released = read_code("exercises")[name]
+    starter = f"%%task {name}\n{released['starters'][0]}"
     draft = starter.replace("DEDUCT, product", "DEDUCT, item")
-    solution = f"%%task {name}\n{record['exercises'][name]['solution']}"
+    solution = f"%%task {name}\n{released['solutions'][-1]}"
     files = {f"{who}/a.ipynb": notebook(starter) for who in ("ann", "bob", "cal")}
     for who, code in {"bob": draft, "cal": solution}.items():
         saved = {"book": starter, "mine": code, "older": []}

@@ -10,7 +10,7 @@ def book(tmp_path):
     sources = [
         "%load_ext locks_and_quorums.grading\n"
         "from locks_and_quorums.catalog import draw\n"
-        "from locks_and_quorums.compat.simulations import two_buyers",
+        "from locks_and_quorums.topics.race_conditions import simulation as race",
         "%%task find-the-rule\npass",
     ]
     cells = [nbformat.v4.new_code_cell(source) for source in sources]
@@ -23,7 +23,7 @@ def book(tmp_path):
 def test_a_page_is_found_with_its_parts(book, name):
     page = find_page(name, book)
 
-    assert (page.simulations, page.exercises) == (["two-buyers"], ["find-the-rule"])
+    assert (page.simulations, page.exercises) == (["race-condition"], ["find-the-rule"])
 
 
 def test_a_typo_gets_a_suggestion(book):
@@ -47,7 +47,7 @@ def test_a_broken_notebook_is_named(book):
     ("test", "selected"),
     [
         ("book/a-race.ipynb::Cell 1", True),
-        ("tests/topics/a/test_two_buyers.py::test_goal", True),
+        ("tests/topics/a/test_race_condition.py::test_goal", True),
         ("test_tasks.py::test_solution[find-the-rule-2]", True),
         ("test_pages.py::test_weight[Chromium-book/a-race]", True),
         ("test_pages.py::test_weight[a-racer]", False),

@@ -4,9 +4,10 @@ import json
 import os
 import subprocess
 
-import node
 import pytest
 from building import ROOT
+
+from locks_and_quorums.website import node
 
 FOLDER = ROOT / "tools" / "eslint"
 ESLINT = FOLDER / "node_modules" / "eslint" / "bin" / "eslint.js"

@@ -32,5 +32,5 @@ def examples(more=""):
 
 def test_what_is_loaded_changes_no_example():
     assert examples() == examples(
-        "import locks_and_quorums.compat.simulations.one_leader"
+        "import locks_and_quorums.topics.raft.simulation_election"
     )

@@ -30,7 +30,7 @@ def test_the_next_make_finishes_the_job(tmp_path, name, stop):
     for each in folder, programs:
         each.mkdir(parents=True)
     (folder / "package-lock.json").touch()
-    for file in "Makefile", "tools/setup.sh", "tools/node.py":
+    for file in "Makefile", "tools/setup.sh", "locks_and_quorums/website/node.py":
         shutil.copy(ROOT / file, tmp_path / file)
     (programs / "python").symlink_to(sys.executable)
     for program, text in {"npm": NPM, "node": "#!/bin/sh\necho v20.0.0"}.items():

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-TOOL = Path(__file__).parents[2] / "tools" / "node.py"
+TOOL = Path(__file__).parents[2] / "locks_and_quorums/website/node.py"
 
 
 @pytest.fixture

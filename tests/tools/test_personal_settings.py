@@ -91,7 +91,11 @@ def test_npm_installs_everything_into_the_folder(tmp_path, setting):
     lock = ["npm", "install", "--package-lock-only", "--no-audit"]
     subprocess.run(lock, cwd=folder, env=environment, check=True)
     (tmp_path / ".venv").symlink_to(sys.prefix)
-    shutil.copy(ROOT / "tools/node.py", tmp_path / "tools")
+    (tmp_path / "locks_and_quorums/website").mkdir(parents=True)
+    shutil.copy(
+        ROOT / "locks_and_quorums/website/node.py",
+        tmp_path / "locks_and_quorums/website",
+    )
     (tmp_path / ".npmrc").write_text(f"{setting}\nprefix={tmp_path}/other")
 
     command = ["sh", ROOT / "tools/setup.sh", "from_npm", "sample", "the sample"]

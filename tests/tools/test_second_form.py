@@ -29,9 +29,9 @@ def folded(source):
 
 def opener():
     return drawn(
-        "from locks_and_quorums.compat.simulations import two_buyers",
+        "from locks_and_quorums.topics.race_conditions import simulation as race",
         "%load_ext locks_and_quorums.grading",
-        "two_buyers.opener()",
+        "race.opener()",
     )
 
 

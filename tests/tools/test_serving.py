@@ -5,7 +5,8 @@ from urllib.error import HTTPError
 from urllib.request import urlopen
 
 import pytest
-from serving import main, port_in, serve, serve_near
+
+from locks_and_quorums.website.serving import main, port_in, serve, serve_near
 
 
 @pytest.mark.parametrize("text", ["99999", "-1", "8000.5", "http", ""])

@@ -39,20 +39,19 @@ def where(checkout, module):
     return done.stdout.strip()
 
 
-def test_the_package_its_old_names_and_the_tools_are_found_from_anywhere(checkout):
+def test_the_package_and_the_tools_are_found_from_anywhere(checkout):
     place = checkout.resolve()
 
     assert (
         where(checkout, "locks_and_quorums") == f"{place}/locks_and_quorums/__init__.py"
     )
-    assert where(checkout, "live") == f"{place}/book/live.py"
-    assert where(checkout, "serving") == f"{place}/tools/serving.py"
+    assert where(checkout, "benchmark") == f"{place}/tools/benchmark.py"
 
 
 def test_a_checkout_that_moves_takes_its_code_along(checkout):
     moved = checkout.rename(checkout.with_name("moved"))
     try:
-        assert where(moved, "serving") == f"{moved.resolve()}/tools/serving.py"
+        assert where(moved, "benchmark") == f"{moved.resolve()}/tools/benchmark.py"
     finally:
         moved.rename(checkout)
 

@@ -54,7 +54,7 @@ def test_cal_reads_the_new_value_only_after_the_write_back():
 
 
 def test_the_lost_orders_come_from_the_transcript():
-    transcript = "Acknowledged: 1 2 3\nOn the new leader: 1"
+    transcript = "INSERT 0 1\nINSERT 0 2\nOn the new leader: 1"
     caption = single_leader.lost_orders("PostgreSQL", transcript).caption
     assert re.findall(r"\d", caption) == ["3", "2"]
 

@@ -1,1 +1,1 @@
-"""The commands for writing a chapter: new, check, refresh, watch and retire."""
+"""The commands for writing a chapter: new, check, refresh and watch."""

@@ -20,9 +20,10 @@ from threading import Condition
 from unittest.mock import patch
 
 from jupyter_book.sphinx import build_sphinx
-from serving import Pages, port_in, serve_near
 from sphinx.application import Sphinx
 from watchfiles import DefaultFilter, watch
+
+from locks_and_quorums.website.serving import Pages, port_in, serve_near
 
 logging.getLogger("watchfiles").setLevel(logging.WARNING)
 

@@ -41,7 +41,7 @@ def main(root: Path = ROOT) -> int:
     new = sorted(set(scripts(root)) - exempt)
     if not new:
         return 0
-    command = [sys.executable, str(ROOT / "tools" / "node.py"), "node", str(TSC)]
+    command = [sys.executable, "-m", "locks_and_quorums.website.node", "node", str(TSC)]
     command += [*OPTIONS.split(), "--typeRoots", str(FOLDER / "node_modules/@types")]
     done = subprocess.run([*command, *new], cwd=root, stdout=subprocess.PIPE, text=True)
     # tsc also reports on the older scripts that the new ones import.

@@ -7,7 +7,7 @@ import { knobs } from "./knobs.js";
 // Returns what shows a kernel's answer in the last of the figures, if it has knobs.
 export function prepareFigures(root, tell) {
   let show;
-  for (const figure of all(root, "figure.xp-figure[data-knobs]:not([data-ready], [data-turn])")) {
+  for (const figure of all(root, "figure.xp-figure[data-knobs]:not([data-ready])")) {
     figure.dataset.ready = "yes";
     show = knobs(figure, tell);
   }

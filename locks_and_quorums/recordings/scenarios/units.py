@@ -7,7 +7,6 @@ from .verdicts import told_errors
 
 THREE_UNITS = f"{shop.TABLES} UPDATE stock SET qty = 3;"
 TAKE_TWO = "UPDATE stock SET qty = qty - 2 WHERE id = 1"
-TAKE_ONE = f"{shop.TAKE_ONE} AND qty > 0"
 
 
 def taking_two(buyer, guard):
@@ -20,23 +19,6 @@ def taking_two(buyer, guard):
         if told[-1].error or len(told) == 2:
             return []
         return [shop.order(buyer) if told[0].rows else shop.GIVE_UP]
-
-    return next_steps
-
-
-def taking_one_and_one(buyer):
-    """Return the program of a buyer who takes two units one after the other.
-
-    Each statement is a transaction by itself.
-    """
-    first = Step("first UPDATE … WHERE qty > 0", (TAKE_ONE,))
-    second = Step("second UPDATE … WHERE qty > 0", (TAKE_ONE,))
-    insert = Step("INSERT order", (f"INSERT INTO orders VALUES ('{buyer}', 1)",))
-
-    def next_steps(told):
-        if told and (told[-1].error or told[-1].rows == 0):
-            return []
-        return [first, second, insert][len(told) : len(told) + 1]
 
     return next_steps
 
@@ -58,30 +40,6 @@ def two_units_an_order(moment):
 
 
 SCENARIOS = [
-    Scenario(
-        name="two-units-wrong-guard",
-        about=(
-            "Three units, two buyers who want two each. Each takes them in a single "
-            "statement (SET qty = qty - 2 WHERE qty > 0), records the order if 1 row "
-            "was changed, and commits."
-        ),
-        tables=THREE_UNITS,
-        shown=shop.SHOWN,
-        programs=two(taking_two, "qty > 0"),
-        verdict=two_units_an_order,
-    ),
-    Scenario(
-        name="two-units-one-by-one",
-        about=(
-            "Three units, two buyers who want two each. Each takes one and then one "
-            "(SET qty = qty - 1 WHERE qty > 0), every statement a transaction by "
-            "itself; it records the order if both changed 1 row."
-        ),
-        tables=THREE_UNITS,
-        shown=shop.SHOWN,
-        programs=two(taking_one_and_one),
-        verdict=two_units_an_order,
-    ),
     Scenario(
         name="two-units",
         about=(

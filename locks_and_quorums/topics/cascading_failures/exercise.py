@@ -10,7 +10,8 @@ from locks_and_quorums.figures.live import Replay
 from locks_and_quorums.figures.seconds import Seconds
 from locks_and_quorums.grading.answer import Answer, AnswerError
 from locks_and_quorums.grading.clock import CLOCK
-from locks_and_quorums.grading.task import PROGRESS, Judged, Task
+from locks_and_quorums.grading.progress import PROGRESS
+from locks_and_quorums.grading.task import Judged, Task
 
 from .live import SIMULATION, Defenses
 from .protocol import SECOND, Deadline, Policy, RetryBudget, Site
@@ -42,13 +43,7 @@ PROBES = 5, 10  # healthy minutes
 STORM = 40_000  # saved retries, which keep the site down for well over two minutes
 MAX_GROWTH = 100  # retries; at a slower rate, even MAX_HOURS would save too few
 MAX_SHARE = 2 / 3  # of the solution's budget, beyond which the long run is given up
-# Saved solutions may use the names that the hooks were released with.
-OLD_NAMES = {
-    "should_send": "sends",
-    "on_result": "hears",
-    "admit": "lets_in",
-    "should_execute": "answers",
-}
+HOOKS = "should_send", "on_result", "admit", "should_execute"
 READY_MADE = (
     RetryBudget.should_send,
     Deadline.should_execute,
@@ -68,24 +63,17 @@ CHECK_THE_CAP = "Check that your retry budget has a cap."
 Recovery = tuple[int, Callable[[], Replay]]
 
 
-def has_old_names(policy: object) -> bool:
-    """Return whether a solution was written for the first version of the exercise."""
-    return any(callable(getattr(policy, old, None)) for old in OLD_NAMES.values())
-
-
 def new_policy(answer: Answer) -> Policy:
     """Rerun the solution to reset its globals, and fill in any method it omits."""
     policy = Answer(answer.source, answer.asks)()
     target = policy if hasattr(policy, "__dict__") else type(policy)
-    legacy = has_old_names(policy)
     adapter = Policy()
-    for hook, old in OLD_NAMES.items():
-        name = old if legacy else hook
-        if not hasattr(policy, name):
-            setattr(target, name, getattr(adapter, hook))
-        method = getattr(policy, name)
+    for hook in HOOKS:
+        if not hasattr(policy, hook):
+            setattr(target, hook, getattr(adapter, hook))
+        method = getattr(policy, hook)
         if getattr(method, "__func__", None) in READY_MADE:
-            raise AnswerError(f"Write `{name}` yourself, instead of importing ours.")
+            raise AnswerError(f"Write `{hook}` yourself, instead of importing ours.")
         setattr(adapter, hook, method)
     return adapter
 
@@ -155,11 +143,9 @@ def retries_in_stall(site: Site, begin: int) -> int:
     return sum(max(0, second.attempts - BUSIEST) for second in site.history[begin:])
 
 
-def stall_after(
-    minutes: int, answer: Answer, query_ticks: int
-) -> tuple[Judged | Recovery, int] | None:
+def stall_after(minutes: int, answer: Answer) -> tuple[Judged | Recovery, int] | None:
     """Return how a late stall ends and its retries, or None if the code is too slow."""
-    site = Site(lose_every=LOSE_EVERY, query_ticks=query_ticks)
+    site = Site(lose_every=LOSE_EVERY, query_ticks=QUERY_TICKS)
     with CLOCK.following(lambda: EPOCH + site.now / SECOND):
         site.policy = new_policy(answer)
         for minute in range(minutes):
@@ -173,31 +159,29 @@ def stall_after(
     return result, retries_in_stall(site, minutes * 60)
 
 
-def levels_off(answer: Answer, query_ticks: int) -> bool:
+def levels_off(answer: Answer) -> bool:
     """Say whether retries stop growing, as with a large cap or a sliding window."""
     counts = []
     for minutes in PROBES:
-        probe = stall_after(minutes, answer, query_ticks)
+        probe = stall_after(minutes, answer)
         if not probe or isinstance(probe[0], Judged):
             return False
         counts.append(probe[1])
     return counts[-1] - counts[0] <= MAX_GROWTH
 
 
-def check_long_uptime(
-    answer: Answer, query_ticks: int, retries: dict[int, int]
-) -> Judged | str:
+def check_long_uptime(answer: Answer, retries: dict[int, int]) -> Judged | str:
     """Stall after some healthy hours, if retries keep growing with the uptime.
 
     Return a failing verdict, or what to add to a pass. Hours take seconds to simulate,
     so other solutions are spared this run.
     """
     (short, few), (long, many) = sorted(retries.items())
-    if many - few <= MAX_GROWTH or levels_off(answer, query_ticks):
+    if many - few <= MAX_GROWTH or levels_off(answer):
         return ""
     saved_per_hour = HOUR * (many - few) / (long - short)
     hours = min(MAX_HOURS, ceil(STORM / saved_per_hour))
-    if not (long_run := stall_after(hours * 60, answer, query_ticks)):
+    if not (long_run := stall_after(hours * 60, answer)):
         return (  # it may be right
             f" The same stall caused {few:,} retries after {short} healthy seconds, "
             f"and {many:,} after {long}. Your code is too slow to try it after hours. "
@@ -213,13 +197,13 @@ def check_long_uptime(
     return f" {growth}, but the site recovered from that too."
 
 
-def check_runs(answer: Answer, query_ticks: int) -> Judged:
+def check_runs(answer: Answer) -> Judged:
     """Report the first failure, or else replay the slowest recovery."""
     recoveries, late = [], 0
     retries: dict[int, int] = {}  # by the healthy seconds before the stall
     refused: set[int | str] = set()
     for load, before, stalls in RUNS:
-        site = Site(lose_every=LOSE_EVERY, log=[], query_ticks=query_ticks)
+        site = Site(lose_every=LOSE_EVERY, log=[], query_ticks=QUERY_TICKS)
 
         def clock(site: Site = site) -> float:
             return EPOCH + site.now / SECOND
@@ -238,7 +222,7 @@ def check_runs(answer: Answer, query_ticks: int) -> Judged:
                     refused |= refused_attempts(site, before, len(site.history))
         late += sum(second.late for second in site.history)
     # Without a budget, retries vary too, but only by chance.
-    uptime = check_long_uptime(answer, query_ticks, retries) if refused else ""
+    uptime = check_long_uptime(answer, retries) if refused else ""
     if isinstance(uptime, Judged):
         return uptime
     seconds, figure = max(recoveries, key=lambda recovery: recovery[0])
@@ -249,22 +233,6 @@ def check_runs(answer: Answer, query_ticks: int) -> Judged:
         f"slowest recovery, which took {seconds or 'less than 1'} s.{note}{uptime}",
         figure(),
     )
-
-
-def grade(answer: Answer) -> Judged:
-    """Grade with queries that take time, unless the solution predates them."""
-    judged = check_runs(answer, QUERY_TICKS)
-    if TOO_LITTLE_TIME in judged.text and has_old_names(answer()):
-        # Queries were instant then, and the published solution relied on it.
-        released = check_runs(answer, query_ticks=0)
-        if released.ok:
-            text = (
-                "This passes the earlier version of the exercise, whose method names "
-                "it uses and whose queries took no time. With real queries, the site "
-                f"wouldn't recover. {TOO_LITTLE_TIME}"
-            )
-            return replace(released, text=text)
-    return judged
 
 
 STARTER = """
@@ -311,7 +279,7 @@ TASK = Task(
     name=NAME,
     asks="Repair",
     starter=STARTER,
-    judge=grade,
+    judge=check_runs,
     searches=False,
     playable=False,
     hints=(

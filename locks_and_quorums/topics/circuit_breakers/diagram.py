@@ -1,15 +1,11 @@
-"""Draw and narrate circuit breakers between users and their databases."""
+"""Draw circuit breakers between users and their databases."""
 
-from collections.abc import Iterator
 from dataclasses import dataclass, field, replace
 
 from locks_and_quorums.figures.scenes import (
     Action,
     Cell,
     Link,
-    Message,
-    Model,
-    Move,
     Node,
     Scene,
     Tone,
@@ -92,100 +88,6 @@ def scene(state: State) -> Scene:
             backend = replace(backend, label="no response", arrow=True, tone="bad")
         links += [link, backend]
     return Scene(list(nodes.values()), list(dict.fromkeys(links)))
-
-
-def _narrate(caller: Caller, after: Circuit, now: float) -> str:
-    name, phase = caller.name, caller.circuit.phase(now)
-    if phase == "open":
-        return (
-            f"The breaker is open, so it rejects {name}'s call instantly without "
-            "sending it."
-        )
-    if phase == "half-open" and after.failures:
-        return (
-            f"{name}'s trial call times out, so the breaker opens for another cooldown."
-        )
-    if phase == "half-open":
-        return f"{name}'s trial call succeeds, so the breaker closes."
-    if not after.failures:
-        reset = " That resets the failure count." if caller.circuit.failures else ""
-        return f"{name}'s call passes through the closed breaker and succeeds.{reset}"
-    if after.phase(now) == "open":
-        return (
-            f"{name}'s call times out too. That's {after.failures} failures in a row, "
-            "so the breaker opens."
-        )
-    return (
-        f"{name} waits for a response until the call times out. The breaker records "
-        f"failure {after.failures} of {after.threshold}, and stays closed."
-    )
-
-
-def _call(state: State, caller: Caller) -> Move[State]:
-    circuit, result = caller.circuit, "rejected"
-    exchange = [Message(caller.name, caller.breaker, "query")]
-    if circuit.allows(state.now):
-        ok = caller.server != state.down
-        circuit = circuit.started(state.now).ended(ok, state.now)
-        result = "OK" if ok else "timed out"
-        exchange.append(Message(caller.breaker, caller.server, "query"))
-        if ok:
-            exchange.append(Message(caller.server, caller.breaker, "OK", response=True))
-    called = replace(caller, result=result, calls_left=caller.calls_left - 1)
-    callers = tuple(
-        replace(called if each == caller else each, circuit=circuit)
-        if each.breaker == caller.breaker
-        else each
-        for each in state.callers
-    )
-    text = _narrate(caller, circuit, state.now)
-    return Move(f"call-{caller.name}", replace(state, callers=callers), text, exchange)
-
-
-def _calls(state: State) -> Iterator[Move[State]]:
-    return (_call(state, each) for each in state.callers if each.calls_left)
-
-
-def _calls_and_faults(state: State) -> Iterator[Move[State]]:
-    yield from _calls(state)
-    (caller,) = state.callers
-    state = replace(state, callers=(replace(caller, result=""),))
-    if state.down:
-        text = "The database recovers, but the breaker has no way of knowing that yet."
-        yield Move("restart", replace(state, down=""), text)
-    else:
-        text = "The database's machine crashes, so it stops responding."
-        yield Move("crash", replace(state, down=caller.server), text)
-    if caller.circuit.phase(state.now) == "open":
-        yield Move(
-            "wait",
-            replace(state, now=state.now + COOLDOWN),
-            "The cooldown ends and the breaker becomes half-open. It will let one "
-            "call through to test the database.",
-        )
-
-
-def _violation(state: State) -> str | None:
-    for each in state.callers:
-        if each.result == "rejected" and each.server != state.down:
-            return (
-                f"{each.server} is healthy, but {each.name} can't use it. The breaker "
-                "has turned a partial outage into a total one."
-            )
-    return None
-
-
-def one_database() -> Model[State]:
-    """Return a breaker in front of a database that can crash and recover."""
-    ann = Caller("Ann", "Breaker", "Database", calls_left=10)
-    return Model(State((ann,)), _calls_and_faults, scene)
-
-
-def two_shards(shared: bool) -> Model[State]:
-    """Return a game in which Ann's shard is down and Bob's is healthy."""
-    ann = Caller("Ann", "Breaker" if shared else "Breaker A", "Shard A", calls_left=4)
-    bob = Caller("Bob", "Breaker" if shared else "Breaker B", "Shard B", calls_left=2)
-    return Model(State((ann, bob), down=ann.server), _calls, scene, _violation)
 
 
 def state_machine() -> Scene:

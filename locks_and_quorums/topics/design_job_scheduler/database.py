@@ -5,9 +5,9 @@ from typing import Any
 
 from locks_and_quorums.designs import Postgres
 from locks_and_quorums.designs.errors import Rejected
-from locks_and_quorums.designs.sql_clock import START
-from locks_and_quorums.designs.sql_server import State
-from locks_and_quorums.designs.sql_statements import Statement
+from locks_and_quorums.designs.postgres.sql_clock import START
+from locks_and_quorums.designs.postgres.sql_server import State
+from locks_and_quorums.designs.postgres.sql_statements import Statement
 from locks_and_quorums.designs.store import Op, Outcome
 from locks_and_quorums.designs.values import thaw
 

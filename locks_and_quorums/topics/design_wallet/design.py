@@ -8,9 +8,7 @@ from typing import NamedTuple
 from locks_and_quorums.designs import Design, Payments, Postgres, Queue, World, request
 from locks_and_quorums.designs.facts import (
     Explained,
-    brief,
     explained,
-    got,
     listed,
     refunds,
     unless,
@@ -18,9 +16,6 @@ from locks_and_quorums.designs.facts import (
 from locks_and_quorums.designs.store import Handler
 
 ACCOUNTS = "CREATE TABLE accounts (id int PRIMARY KEY, balance int NOT NULL);"
-ENTRIES = """CREATE TABLE entries (
-    transfer text, account int, amount int NOT NULL,
-    PRIMARY KEY (transfer, account));"""
 TOP_UPS = """CREATE TABLE top_ups (
     id text PRIMARY KEY, account int NOT NULL, status text NOT NULL);"""
 TOP_UP_BYSTANDERS = {
@@ -61,60 +56,6 @@ def differences(found: dict[int, int], expected: dict[int, int]) -> str:
         if found.get(n) != expected.get(n)
     ]
     return f"In the end, {listed(wrong)}." if wrong else ""
-
-
-def _wallet(
-    transfer: Handler,
-    credit: Handler,
-    opening: dict[int, int],
-    scripts: dict[str, list[Transfer]],
-) -> Design:
-    def outcomes(w: World) -> list[tuple[Transfer, object]]:
-        return [
-            pair
-            for name, script in scripts.items()
-            for pair in zip(script, w.replies[name], strict=False)
-        ]
-
-    def unsettled(w: World) -> str:
-        expected = dict(opening)
-        for each, accepted in outcomes(w):
-            if accepted:
-                expected[each.source] -= each.amount
-                expected[each.target] += each.amount
-        wrong = differences(balances(*w.shards), expected)
-        return wrong and f"{got(w)} {wrong}"
-
-    def unjustified_rejections(w: World) -> Iterator[str]:
-        # Only at the end is it known which of the competing transfers got the money.
-        spent: Counter[int] = Counter()
-        for each, accepted in outcomes(w):
-            spent[each.source] += each.amount * bool(accepted)
-        return (
-            f"The transfer of {each.amount} from account {each.source} returned "
-            f"{brief(accepted)}, although the account had enough money."
-            for each, accepted in outcomes(w)
-            if len(w.done) == len(scripts)
-            and not accepted
-            and opening[each.source] - spent[each.source] >= each.amount
-        )
-
-    return sharded(
-        transfer,
-        credit,
-        ENTRIES,
-        opening,
-        scripts,
-        always={
-            "a transfer that the balance covers returns True": unless(
-                unjustified_rejections
-            ),
-        },
-        eventually={
-            "a transfer moves its amount once if it returns True, and nothing "
-            "otherwise": unless(unsettled)
-        },
-    )
 
 
 def sharded(
@@ -171,15 +112,6 @@ def _describe(opening: dict[int, int], scripts: dict[str, list[Transfer]]) -> st
         for each in script
     ]
     return " ".join([f"At first, {funds}.", *moves])
-
-
-def transfers(transfer: Handler, credit: Handler) -> list[Design]:
-    """Return the scenarios of `transfer-across-shards`, where every key is unique."""
-
-    def wallet(opening: dict[int, int], **scripts: list[Transfer]) -> Design:
-        return _wallet(transfer, credit, opening, scripts)
-
-    return races_and_faults(wallet)
 
 
 def races_and_faults(wallet: Callable[..., Design]) -> list[Design]:

@@ -28,22 +28,9 @@ class Reply(NamedTuple):
     """What another server has answered to n1."""
 
     server: str
-    follows: bool  # does it still follow n1?
-    asked: int  # when n1 sent the question
-    heard: int  # when the answer came
-
-    # The exercise uses these names. Released solutions use the ones above.
-    @property
-    def accepted(self):
-        return self.follows
-
-    @property
-    def sent_at(self):
-        return self.asked
-
-    @property
-    def received_at(self):
-        return self.heard
+    accepted: bool  # does it still follow n1?
+    sent_at: int  # when n1 sent the question
+    received_at: int  # when the answer came
 
 
 @dataclass(frozen=True)
@@ -257,8 +244,8 @@ def stale_read(found, clock):
 def stale_in_cluster(replies, members, clock, situation):
     """List the responses that were mistaken for a majority."""
     responses = [
-        f"{each.server} {'acknowledges' if each.follows else 'rejects'} "
-        f"the heartbeat sent at {each.asked} ms."
+        f"{each.server} {'acknowledges' if each.accepted else 'rejects'} "
+        f"the heartbeat sent at {each.sent_at} ms."
         for each in replies
     ]
     events = situation, f"Bob's read arrives at {clock[BEGAN]} ms.", *responses, SERVED

@@ -29,18 +29,3 @@ def client_link(client: str, server: str, acknowledged: bool) -> Link:
     if acknowledged:
         return Link(server, client, label="ok", arrow=True, tone=client_tone(client))
     return Link(client, server)
-
-
-def two_leaders(label: str) -> Scene:
-    """Draw Ann and Bob with their local leaders, and label the link between those."""
-    clients = {"Ann": "Europe", "Bob": "America"}
-    return regional_scene(
-        [
-            (Node(name, "client"), Node(at, badge="leader"))
-            for name, at in clients.items()
-        ],
-        [
-            *(Link(name, at, arrow=True) for name, at in clients.items()),
-            Link("Europe", "America", label=label),
-        ],
-    )

@@ -16,21 +16,18 @@ from locks_and_quorums.figures.scenes import (
     Scene,
 )
 from locks_and_quorums.figures.scenes.scene import client_tone
-from locks_and_quorums.simulator.cluster.commands import Call
 
+from .async_read import REPLICAS, Read, resume
 from .protocol import NEW, OLD, Record, read
 from .protocol_states import (
     READERS,
-    REPLICAS,
     Event,
     Program,
-    Read,
     State,
     W,
     is_blocked,
     is_stale,
     request_to,
-    resume,
     start_read,
     steps,
 )
@@ -65,13 +62,11 @@ def _reader(state: State, name: str) -> Node:
     status = "reads after Bob" if index > len(state.results) else ""
     if index < len(state.results):
         status = f"got {_label(state.results[index])}"
-    elif current and isinstance(state.command, Call):
+    elif current and state.command:
         doing, unit = ("reading", "responses")
         if state.write_back:
             doing, unit = ("writing back", "acks")
         status = f"{doing}\n{len(state.responses)} of {state.command.quorum} {unit}"
-    elif current:
-        status = "sleeping"
     problem = "stale" if is_stale(state) else "blocked" if is_blocked(state) else ""
     return Node(
         name,
@@ -144,10 +139,8 @@ def scene(state: State) -> Scene:
 
 def _next_action(state: State) -> str:
     """Say what the reader has just done, after starting or finishing a round."""
-    if not state.reading:
+    if not state.reading or state.command is None:
         return f"returns {_label(state.results[-1])}"
-    if not isinstance(state.command, Call):
-        return "sleeps"
     names = state.outstanding
     targets = "all three replicas" if names == list(REPLICAS) else " and ".join(names)
     if state.write_back:
@@ -185,8 +178,6 @@ def narrate(event: Event, before: State, after: State) -> str:
             return f"{event.replica} crashes, which leaves two replicas to respond."
         case "start":
             return f"{event.client} {_next_action(after)}."
-        case "timeout":
-            return f"{event.client}'s timer expires, so he {_next_action(after)}."
         case "request":
             return _narrate_request(event, before, after)
     if event.client != "Ann" or len(after.acks) > W:

@@ -4,38 +4,24 @@ Ann writes once to three replicas, while Bob reads and then Cal does. Delivering
 request and receiving its response are one step.
 """
 
-from collections.abc import Callable, Generator, Iterator, Mapping, Sequence
-from contextlib import closing
+from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass, replace
 from typing import Any, Literal, NamedTuple
 
-from locks_and_quorums.simulator.cluster.commands import Call, Sleep
-
+from .async_read import REPLICAS, Call, Return, Round
 from .protocol import NEW, OLD, Record, handle
 
-REPLICAS = ("r1", "r2", "r3")
 READERS = ("Bob", "Cal")
 W = 2
 
-Round = tuple[tuple[str, Record], ...]  # the responses to one call, by replica
-Read = Callable[[Sequence[str]], Generator[Any, Any, Record]]
-
-
-@dataclass(frozen=True)
-class Return:
-    """The end of a read."""
-
-    record: Record
-
-
-Command = Call | Sleep | Return
+Command = Call | Return
 Program = Callable[[tuple[Round, ...]], Command]  # what a read does after some rounds
 
 
 class Event(NamedTuple):
     """One step. A `write` is one that no reader is waiting for."""
 
-    kind: Literal["write", "start", "request", "timeout", "crash"]
+    kind: Literal["write", "start", "request", "crash"]
     client: str = ""
     replica: str = ""
     version: int = 0  # of the record being written, if any
@@ -64,7 +50,7 @@ class State:
     acks: frozenset[str] = frozenset()  # of Ann's write
     crashed: str = ""
     reader: str = ""
-    command: Call | Sleep | None = None  # its current or last one
+    command: Call | None = None  # its current or last one
     rounds: tuple[Round, ...] = ()
     responses: Round = ()  # to the command
     results: tuple[Record, ...] = ()  # in the order of READERS
@@ -84,24 +70,9 @@ class State:
     @property
     def outstanding(self) -> list[str]:
         """The replicas that the reader is still waiting for."""
-        if not self.reading or not isinstance(self.command, Call):
+        if not self.reading or self.command is None:
             return []
         return sorted(set(self.command.destinations) - dict(self.responses).keys())
-
-
-def resume(read: Read, rounds: tuple[Round, ...]) -> Command:
-    """Replay a read through some rounds, because a generator can't be copied."""
-    with closing(read(REPLICAS)) as running:
-        try:
-            command: Command = next(running)
-            for responses in rounds:
-                if isinstance(command, Call) and not command.alone:
-                    command = running.send(dict(responses))
-                else:
-                    command = running.send(responses[0][1] if responses else None)
-        except StopIteration as stop:
-            return Return(stop.value)
-    return command
 
 
 def steps(
@@ -157,19 +128,17 @@ def request_to(state: State, replica: str) -> Event:
 
 def _read_steps(state: State, program: Program) -> Iterator[tuple[Event, State]]:
     command = state.command
-    if isinstance(command, Call):
-        for replica in state.outstanding:
-            if replica == state.crashed:
-                continue
-            after = _deliver(state, replica, command.message)
-            response = (replica, after.stored[REPLICAS.index(replica)])
-            responses = tuple(sorted([*state.responses, response]))
-            after = replace(after, responses=responses)
-            if len(responses) == command.quorum:
-                after = _end_round(after, program)
-            yield request_to(state, replica), after
-    if not isinstance(command, Call) or command.timeout is not None:
-        yield Event("timeout", state.reader), _end_round(state, program)
+    assert command is not None
+    for replica in state.outstanding:
+        if replica == state.crashed:
+            continue
+        after = _deliver(state, replica, command.message)
+        response = (replica, after.stored[REPLICAS.index(replica)])
+        responses = tuple(sorted([*state.responses, response]))
+        after = replace(after, responses=responses)
+        if len(responses) == command.quorum:
+            after = _end_round(after, program)
+        yield request_to(state, replica), after
 
 
 def _end_round(state: State, program: Program) -> State:
@@ -203,5 +172,4 @@ def is_stale(state: State) -> bool:
 
 def is_blocked(state: State) -> bool:
     """Return whether the reader can only wait forever, for a crashed replica."""
-    timeout = getattr(state.command, "timeout", None)
-    return state.outstanding == [state.crashed] and timeout is None
+    return state.outstanding == [state.crashed]

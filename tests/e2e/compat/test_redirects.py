@@ -2,13 +2,13 @@
 
 import pytest
 from playwright.sync_api import expect
-from serving import serve
 
 from locks_and_quorums.website.redirects.pages import (
     not_found_page,
     redirect_page,
     with_old_anchors,
 )
+from locks_and_quorums.website.serving import serve
 
 BODY = """<link rel="icon" href="data:,"><section id="title"><h1>Title</h1>
 <p style="height: 300vh"></p><section id="fix"><h2>The fix</h2></section></section>"""

@@ -1,23 +1,18 @@
 """Work that was saved or shared under a page's old name opens on the renamed page."""
 
 import json
-import re
-from itertools import compress
 
 import pytest
-from building import NEEDS_RUNNER, ROOT
+from building import NEEDS_RUNNER
 from playwright.sync_api import expect
 
-from locks_and_quorums.website.runpage.runnable import runnable
-
-from ..cells import START, offering
+from ..cells import offering
 from ..storage import FILL
 from ..studying import PREFIX
 
 pytestmark = NEEDS_RUNNER
 
 OLD, NEW = "book/who-holds-the-lock", "book/distributed-locks"
-RELEASE = json.loads((ROOT / "tests/compat/releases/b8f4801.json").read_bytes())
 TEXT_OF = "(cell) => cell.querySelector('.cell_input pre').textContent.trimEnd()"
 
 
@@ -91,41 +86,14 @@ def test_with_full_storage_the_code_is_shown_once_and_left_in_place(page, server
     assert stored_code(page) == {f"{OLD}#a": code("mine")}
 
 
-@pytest.mark.parametrize(
-    ("now", "stays"),
-    [
-        ("from locks_and_quorums.x import a, protocol as b\n\n\na(b)", True),
-        ("from locks_and_quorums.x import (\n    a,\n)\na(b)", True),
-        ("from locks_and_quorums.x import a, b, c\na(b)", False),
-        ("from locks_and_quorums.x import a, b\nb(a)", False),
-    ],
-)
-def test_an_edit_stays_in_place_if_only_the_imports_moved(page, server, now, stays):
-    before = "from minicluster import a, b\n\na(b)"
-    store(page, server, {"code:x#a": code("mine", "x", before)})
+def test_an_edit_with_old_imports_is_kept_as_an_older_version(page, server):
+    before, now = (
+        "from minicluster import a\na()",
+        "from locks_and_quorums.x import a\na()",
+    )
+    store(page, server, {"code:x#a": code(f"{before} # mine", "x", before)})
+
     shown = page.evaluate("(now) => savedWork.codeFor('x#a', now)", now)
 
-    assert shown["mine"] == ("mine" if stays else now)
-    assert [each["mine"] for each in shown["older"]] == ([] if stays else ["mine"])
-
-
-def test_released_code_runs_in_the_page_with_its_old_imports(page, server):
-    mine = "import exercises, recorded, workbench\nfrom openers import ten_shards\n"
-    for name in ("who-holds-the-lock", "how-raft-works"):
-        sources = [
-            each.replace("%load_ext exercises", "")
-            for each in RELEASE["notebooks"][name]
-            if not each.startswith("%%")
-        ]
-        mine += "\n".join(compress(sources, runnable(sources))) + "\n"
-    assert "from minicluster.protocols" in mine
-    mine += "print('ran', 'to the end')"
-    cell, id = first_cell(page, server)
-    saved = code(mine, book=cell.evaluate(TEXT_OF))
-    store(page, server, {f"code:{OLD}#{id}": saved})
-    page.goto(f"{server}/{NEW}.html")
-    cell.locator(".run-go").dispatch_event("click")
-
-    ended = re.compile("^(Done|Failed)")
-    expect(cell.locator(".run-status")).to_have_text(ended, timeout=START * 1000)
-    assert "ran to the end" in cell.locator(".run-yours").text_content()
+    assert shown["mine"] == now
+    assert [each["mine"] for each in shown["older"]] == [f"{before} # mine"]

@@ -11,12 +11,12 @@ from types import SimpleNamespace
 import pytest
 from building import ROOT
 from playwright.sync_api import expect
-from serving import serve
 
 from locks_and_quorums.browser import folder as folders
 from locks_and_quorums.browser.modules import join
 from locks_and_quorums.browser.widget import GLUE, StoreWidget
 from locks_and_quorums.edition.folder_sync import FolderSync
+from locks_and_quorums.website.serving import serve
 
 SAVED = ROOT / "tests/compat/saved_work"
 STORE = join(ROOT / "locks_and_quorums/quiz/scripts/store.js")

@@ -8,25 +8,19 @@ from pathlib import Path
 import nbformat
 import pytest
 
-from locks_and_quorums.compat.figures import step_through
 from locks_and_quorums.figures import knobs
 from locks_and_quorums.quiz import show
 
 from ..binder import running_jupyterlab
-from ..small_book import DATA, DRAWING, notebook_of
+from ..small_book import DATA, notebook_of
 
 ROOT = Path(__file__).resolve().parents[3]
 CELLS = [
-    "from types import SimpleNamespace\n"
-    "from locks_and_quorums.compat.figures import step_through\n"
     "from locks_and_quorums.figures import knobs\n"
     "from locks_and_quorums.quiz import progress, show",
     'show("A1")',
     "knobs(lambda n: n // 2 + 1, n=range(3, 8))",
-    f"drawing = SimpleNamespace(svg={DRAWING.svg!r}, log={DRAWING.log!r})\n"
-    "figure = step_through(drawing, name='two-cooks')\nfigure",
-    'print(*progress().set_index("question").loc["A1", ["tries", "right"]])\n'
-    "print('step', figure.step)",
+    'print(*progress().set_index("question").loc["A1", ["tries", "right"]])',
 ]
 
 
@@ -49,7 +43,6 @@ def folder(tmp_path_factory):
     stored = notebook_of(
         *(show(id, quizzes) for id in ("A1", "A2", "A3", "A4")),
         knobs(lambda n: n // 2 + 1, n=range(3, 5)),
-        step_through(DRAWING, name="two-cooks"),
     )
     nbformat.write(stored, folder / "stored.ipynb")
     return folder
@@ -111,15 +104,11 @@ def test_answers_reach_python_and_a_saved_notebook_comes_alive_again(tab, lab):
     open_notebook(tab, lab, "live.ipynb")
     start(tab)
     answer_and_turn(tab)
-    run(tab, 5)
-    assert_python_knows(tab, "2 True step 3")
+    run(tab, 4)
+    assert_python_knows(tab, "2 True")
 
-    steps = tab.locator("[data-steps]")
-    run_again(tab, 4, count=6)
-    steps.get_by_role("button", name="Forward").click()
-    steps.get_by_text("Step 2 of 3: Bob reads 5").wait_for()
-    run_again(tab, 5, count=7)
-    assert_python_knows(tab, "2 True step 2")
+    run_again(tab, 3, count=5)
+    turn(tab)
 
     save(tab)
     stop_kernels(tab, lab)
@@ -131,13 +120,12 @@ def test_answers_reach_python_and_a_saved_notebook_comes_alive_again(tab, lab):
     question.get_by_label("The second write rests").check()
     question.get_by_role("button", name="Check").click()
     question.get_by_text("Correct on the first try.").wait_for()
-    steps.get_by_role("button", name="Last").click()
-    run(tab, 5)
-    assert_python_knows(tab, "1 True step 3")
+    run(tab, 4)
+    assert_python_knows(tab, "1 True")
 
 
 def answer_and_turn(tab):
-    """Answer the question wrongly and rightly, turn the knob, go to the last step."""
+    """Answer the question wrongly and rightly, and turn the knob."""
     form = tab.locator("form[data-question=A1]")
     form.get_by_label("Both cooks act").check()
     form.get_by_role("button", name="Check").click()
@@ -149,22 +137,21 @@ def answer_and_turn(tab):
     tab.keyboard.press("Enter")
     form.get_by_text("Correct after 2 tries.").wait_for()
     assert form.get_by_role("link", name="The six orders").count() == 1
+    turn(tab)
 
+
+def turn(tab):
     figure = tab.locator("[data-knobs]")
     figure.get_by_label("n").fill("100")
     figure.locator(".xp-blocks").get_by_text("51").wait_for()
     figure.get_by_label("n").fill("7")
     figure.locator(".xp-blocks").get_by_text("n = 7").wait_for()
 
-    tab.locator("[data-steps]").get_by_role("button", name="Last").click()
-    tab.locator("[data-steps]").get_by_text("Step 3 of 3").wait_for()
-
 
 def assert_at_rest(tab):
     """See that a notebook without a kernel can be read, and promises nothing."""
     tab.locator("form[data-question=A1]").get_by_text("What makes the").wait_for()
     tab.get_by_text("n = 7").wait_for()
-    tab.locator(".xp-log").get_by_text("Ann writes 4").wait_for()
     assert tab.get_by_text("Error displaying widget").count() == 0
     assert tab.locator("form button, figure button").count() == 0
 
@@ -191,7 +178,7 @@ def test_what_is_not_trusted_can_be_read_and_leads_nowhere(tab, lab):
     forms = tab.locator("form.sc-question")
     # JupyterLab draws one cell after another: the last line of the last one is awaited,
     # or on a busy machine what is counted below would not be there yet.
-    tab.locator(".xp-log li").nth(2).wait_for()
+    tab.locator(".xp-block").nth(1).wait_for()
     forms.nth(3).wait_for()
     text = " ".join(forms.nth(0).text_content().split())
     for part in (

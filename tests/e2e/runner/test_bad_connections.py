@@ -5,7 +5,8 @@ from types import SimpleNamespace
 import pytest
 from building import NEEDS_RUNNER
 from playwright.sync_api import expect
-from serving import Pages, serve
+
+from locks_and_quorums.website.serving import Pages, serve
 
 from ..cells import COUNT, PAGE, START, Cells
 from ..offline import CONTROLLED, wait_for_promised

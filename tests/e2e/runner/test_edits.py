@@ -9,7 +9,8 @@ from zipfile import ZipFile
 import pytest
 from building import NEEDS_RUNNER
 from playwright.sync_api import expect
-from serving import serve
+
+from locks_and_quorums.website.serving import serve
 
 from ..accessibility import violations_in_both_modes
 from ..cells import ASKED, COUNT, DRAWN, PAGE, TASK, Cells, offering

@@ -3,7 +3,8 @@
 import pytest
 from building import NEEDS_RUNNER
 from playwright.sync_api import expect
-from serving import Pages, serve
+
+from locks_and_quorums.website.serving import Pages, serve
 
 from ..cells import PAGE, START
 from ..offline import CONTROLLED, KEPT, wait_for_promised

@@ -10,7 +10,8 @@ from types import SimpleNamespace
 
 import pytest
 from building import NEEDS_RUNNER
-from serving import Pages, serve
+
+from locks_and_quorums.website.serving import Pages, serve
 
 from ..cells import COUNT, PAGE, START
 

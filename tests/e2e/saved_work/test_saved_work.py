@@ -2,20 +2,19 @@
 
 import json
 import re
-from html import escape, unescape
 
 import pytest
 from building import NEEDS_RUNNER, ROOT
 from playwright.sync_api import expect
-from serving import serve
 
 from locks_and_quorums.browser.modules import join
 from locks_and_quorums.grading.task import open_task
 from locks_and_quorums.quiz import show
 from locks_and_quorums.quiz.widget import widget_of
+from locks_and_quorums.website.serving import serve
 
 from ..accessibility import violations_in_both_modes
-from ..answering import answer, place, play_moves, question, verdict
+from ..answering import answer, place, question, verdict
 from ..cells import PAGE
 from ..storage import EVERYTHING, NO_STORAGE, RESTORE, SECOND, record, rewrite_pages
 
@@ -126,32 +125,6 @@ def test_simulations_and_visits(tea, blocked):
     assert (saved["completed"], saved["completedStages"]) == (True, ["break"])
     assert len(saved["runs"]) == 1
     assert store(tea, "lastVisit().page") == "book/index"
-
-
-def reorder_and_relabel(html):
-    def change(match):
-        graph = json.loads(unescape(match[1]).replace('"check"', '"look"'))
-        graph["renamed"] = {f"{who}: look": f"{who}: check" for who in graph["actors"]}
-        for state in graph["states"]:
-            state[2].reverse()
-        return f'data-graph="{escape(json.dumps(graph))}"'
-
-    return re.sub('data-graph="(.*?)"', change, html)
-
-
-def test_runs_and_links_survive_reordered_and_relabeled_moves(page, address):
-    page.goto(f"{address}/openers.html")
-    figure = page.locator("[data-play]")
-    play_moves(figure, "Ann: check", "Bob: check", "Ann: take", "Bob: take")
-    link = figure.locator(".xp-link a").get_attribute("href")
-    assert store(page, "simulationOf('two-buyers').completed")
-    rewrite_pages(page, reorder_and_relabel)
-
-    for fragment in (link, "#two-buyers=0.1.0.0"):
-        page.goto("about:blank")
-        page.goto(f"{address}/openers.html{fragment}")
-        expect(figure.locator(".xp-link a")).to_have_attribute("href", link)
-        expect(figure.locator(".xp-tried .xp-bad")).to_contain_text("ABAB")
 
 
 def test_a_notebook_gets_the_migration_from_its_kernel(context, tea):

@@ -7,11 +7,11 @@ import pytest
 from building import NEEDS_RUNNER
 from live_preview import preview
 from playwright.sync_api import expect
-from serving import serve
 
 from locks_and_quorums.figures.live import run
 from locks_and_quorums.grading import open_task
 from locks_and_quorums.topics.cascading_failures.live import SIMULATION
+from locks_and_quorums.website.serving import serve
 
 from ..accessibility import violations
 from ..cells import offering

@@ -7,12 +7,12 @@ from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import expect
 from sample_scenes import SIMULATIONS, crowded
 from selenium.webdriver import Keys
-from serving import serve
 from storyboard import standalone_page
 
 from locks_and_quorums.catalog import draw
 from locks_and_quorums.figures.scenes import Node, Scene, counterexample
 from locks_and_quorums.topics.template_chapter.diagram import model
+from locks_and_quorums.website.serving import serve
 
 from ..reader import reading
 

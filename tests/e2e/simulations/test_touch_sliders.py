@@ -8,7 +8,6 @@ SLIDERS = {
     "live": ("sharding", "[data-control=traffic] input"),
     "knob": ("sample", "[data-knobs] [type=range]"),
     "prediction": ("network-partitions", ".sc-range input"),
-    "archive": ("archive/ten-shards", "[data-turn] [type=range]"),
     "timeline track": ("linearizability", ".tl-track"),
     "timeline dot": ("linearizability", ".tl-dot"),
 }

@@ -12,7 +12,7 @@ SHORT_RUN = """
 import json, sys
 from pathlib import Path
 import benchmark, lighthouse, measure_running, measure_site
-from serving import serve
+from locks_and_quorums.website.serving import serve
 
 site, chapter = Path(sys.argv[1]), measure_site.CHAPTER
 measure_running.VISITS = measure_running.RUNS = measure_running.STOPS = 1

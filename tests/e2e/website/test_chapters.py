@@ -2,8 +2,9 @@
 
 import pytest
 from playwright.sync_api import expect
-from serving import serve
 from small_chapter import build_chapter, write_chapter
+
+from locks_and_quorums.website.serving import serve
 
 from ..accessibility import violations_in_both_modes
 
@@ -192,26 +193,6 @@ def test_an_output_stands_on_a_ground_joined_to_its_code(open_page, address, sch
     assert width == "1px"
     end = code["y"] + code["height"]
     assert output.bounding_box()["y"] == pytest.approx(end, abs=1)
-
-
-@pytest.mark.parametrize("scheme", ["light", "dark"])
-def test_a_name_has_the_colour_and_the_mark_of_its_actor(open_page, address, scheme):
-    page = open_page(color_scheme=scheme)
-    page.goto(address)
-    colours = page.evaluate(
-        """() => [0, 1].map((actor) => {
-            const name = document.querySelector(`.ch-actor-${actor}`);
-            const { color } = getComputedStyle(name);
-            const mark = getComputedStyle(name, "::before");
-            return [color, mark.backgroundColor, mark.borderRadius];
-        })"""
-    )
-
-    (ann, ann_mark, ann_shape), (bob, bob_mark, bob_shape) = colours
-    assert ann == ann_mark
-    assert bob == bob_mark
-    assert ann != bob
-    assert (ann_shape, bob_shape) == ("50%", "0px")
 
 
 def test_numbers_stand_to_the_right_and_words_to_the_left(chapter):

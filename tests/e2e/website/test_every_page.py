@@ -122,6 +122,6 @@ def test_without_a_script_a_page_is_whole_and_nothing_looks_alive(visitor, name)
         assert visitor.in_frame(SEEN.format(part) + ".length"), part
     buttons = SEEN.format("button") + ".map(each => each.outerHTML.slice(0, 80))"
     assert visitor.in_frame(buttons) == []
-    openers = "[...page.querySelectorAll('[data-play], [data-turn]')]"
+    openers = "[...page.querySelectorAll('[data-play]')]"
     rest = "each.querySelector('li, .xp-block + .xp-block, .tl-static svg')"
     assert visitor.in_frame(f"{openers}.every(each => {rest})")

@@ -20,7 +20,7 @@ CHAPTERS = [
 ]
 HELD = [LANDING, *CHAPTERS]  # the pages that have to have something to move
 MOVABLE = (
-    ".xp-go, .sim-move, .sim-primary, .live-narration button, .raft-server, "
+    ".sim-move, .sim-primary, .live-narration button, .raft-server, "
     "[data-knobs] .xp-controls :is(select, input)"
 )
 ON_THE_FIRST_SCREEN = """
@@ -36,14 +36,6 @@ return [...document.querySelectorAll(arguments[0])].filter((control) => {
 }).length;"""
 
 
-# Whether less than half of the picture of an opener with a knob is seen.
-BELOW = """
-const picture = document.querySelector("[data-turn] .xp-block:not([hidden])");
-if (!picture) return false;
-const { top, bottom } = picture.getBoundingClientRect();
-return (top + bottom) / 2 > innerHeight;"""
-
-
 def movable(reader):
     """Count what can be moved on the first screen."""
     return reader.run(ON_THE_FIRST_SCREEN, MOVABLE)
@@ -57,7 +49,6 @@ def test_something_to_move_is_on_the_first_screen(visitor, size, name):
     visitor.open(f"{name}.html")
 
     assert movable(visitor)
-    assert not visitor.run(BELOW)
     if size == SCREENS[0] and "design-" not in name:
         assert_next_shows_the_whole_picture(visitor)
 
@@ -90,24 +81,13 @@ def assert_next_shows_the_whole_picture(visitor):
     visitor.wait("the whole picture", lambda: visitor.run(IN_VIEW) == whole)
 
 
-def test_the_knob_of_an_opener_counts_and_its_guess_does_not(engine, small_book):
-    with reading(engine, small_book) as reader:
-        reader.has_size(*SCREENS[0])
-        reader.open("turns.html")
-        assert movable(reader) == 1
-        assert not reader.run(BELOW)
-
-        reader.run("document.querySelector('figure').style.marginTop = '60vh'")
-        assert reader.run(BELOW)
-
-
 def test_what_is_below_covered_or_greyed_does_not_count(engine, small_book):
     with reading(engine, small_book) as reader:
         reader.has_size(1280, 800)
         reader.open("openers.html")
         assert movable(reader) == 2
 
-        hide = "const all = [...document.querySelectorAll('.xp-go')];"
+        hide = "const all = [...document.querySelectorAll('.sim-move, .sim-primary')];"
         reader.run(f"{hide} all[0].setAttribute('aria-disabled', 'true')")
         assert movable(reader) == 1
         reader.run(f"{hide} all[1].style.cssText = 'position: relative; z-index: -1'")

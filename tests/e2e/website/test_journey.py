@@ -1,10 +1,8 @@
 """A reader's way through the course, the same in Chromium, Firefox and WebKit.
 
-The openers, bets and questions are found on the pages, so new chapters are walked
-through as they come. A small book has one of each, whatever the chapters have.
+The questions are found on the pages, so new chapters are walked through as they come.
 """
 
-import re
 from functools import partial
 
 import pytest
@@ -14,16 +12,9 @@ from selenium.webdriver.common.keys import Keys
 from ..journey import (
     answer_wrong_then_right,
     first_question,
-    is_won,
-    opener_of,
     place_a_bet,
-    play_by_keys,
-    play_by_mouse,
-    turn_by_keys,
     verdict_on,
 )
-from ..reader import reading
-from ..small_book import TWO_OPENERS
 
 PAGES = pages_of_the_book()
 CHAPTER = next(name for name in PAGES if (ROOT / f"{name}.ipynb").exists())
@@ -33,54 +24,12 @@ CONTENTS = "[aria-controls=pst-primary-sidebar]"
 SECTIONS = "[aria-controls=pst-secondary-sidebar]"
 
 
-def turns_on(folder, page):
-    """List the selectors of the openers with a knob on a built page."""
-    keys = re.findall('data-turn="(.*?)"', (folder / page).read_text("utf-8"))
-    return [f'[data-turn="{key}"]' for key in keys]
-
-
-@pytest.fixture
-def tea(engine, small_book):
-    with reading(engine, small_book) as reader:
-        reader.has_size(*PHONE)
-        yield reader
-
-
 @pytest.fixture
 def chapter(reader):
     """Open the first chapter of the site on a phone."""
     reader.has_size(*PHONE)
     reader.open(f"{CHAPTER}.html")
     return reader
-
-
-def test_an_opener_is_played_to_its_goal_and_keeps_what_was_found(tea):
-    tea.open("openers.html")
-    opener = opener_of(tea, "two-buyers")
-    play_by_mouse(tea, "two-buyers")
-    tried = tea.text(f"{opener.figure} .xp-tried")
-    link = tea.one(f"{opener.figure} .xp-link a").get_attribute("href")
-
-    tea.reload()
-    assert tea.text(f"{opener.figure} .xp-tried") == tried
-    assert not is_won(tea, opener)
-    play_by_keys(tea, "two-buyers")
-
-    tea.driver.get("about:blank")
-    tea.driver.get(link)
-    assert is_won(tea, opener)
-
-
-def test_two_boards_on_a_page_are_played_to_their_goals(tea):
-    for opener in ("who-waits", "two-rows-deadlock"):
-        tea.open(f"{TWO_OPENERS}.html")
-        play_by_keys(tea, opener)
-
-
-def test_a_knob_is_turned_until_it_answers(tea, small_book):
-    (figure,) = turns_on(small_book, "turns.html")
-    tea.open("turns.html")
-    assert "Your guess: " in turn_by_keys(tea, figure)
 
 
 @pytest.mark.smoke

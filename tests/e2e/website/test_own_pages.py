@@ -3,8 +3,9 @@
 import pytest
 import yaml
 from building import ROOT, build
-from serving import serve
 from small_book import write_book
+
+from locks_and_quorums.website.serving import serve
 
 pytestmark = pytest.mark.weekly
 

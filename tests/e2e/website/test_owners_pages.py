@@ -12,11 +12,11 @@ from building import ROOT, build
 from nbformat.v4 import new_code_cell, new_markdown_cell, new_notebook, new_output
 from PIL import Image
 from playwright.sync_api import expect
-from serving import serve
 from small_book import TOC, write_book
 
 from locks_and_quorums.figures import table
 from locks_and_quorums.quiz import show
+from locks_and_quorums.website.serving import serve
 
 from ..accessibility import violations_in_both_modes
 

@@ -7,7 +7,8 @@ from urllib.parse import urlsplit
 
 import pytest
 from playwright.sync_api import expect
-from serving import serve
+
+from locks_and_quorums.website.serving import serve
 
 from ..accessibility import violations_in_both_modes
 from ..pages import CHAPTERS

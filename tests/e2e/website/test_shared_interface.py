@@ -69,19 +69,3 @@ def test_the_chart_of_a_readers_run_keeps_its_labels_apart(chapter):
     on_time, late, scale, stall, end = (each.bounding_box() for each in labels.all())
     for left, right in [(on_time, late), (late, scale), (stall, end)]:
         assert left["x"] + left["width"] + 10 < right["x"]
-
-
-def test_a_move_shows_its_result_on_a_phone_and_relabels_no_disabled_button(
-    page, small_book
-):
-    page.set_viewport_size(PHONE)
-    page.goto((small_book / "boards.html").as_uri())
-    board = page.locator("[data-play]").first
-    labels = board.locator(".xp-go").all_inner_texts()
-
-    board.locator(".xp-go[aria-disabled=false]").first.click()
-
-    expect(board.locator(".xp-verdict")).to_be_in_viewport(ratio=0.99)
-    for button, before in zip(board.locator(".xp-go").all(), labels, strict=True):
-        if button.is_disabled():
-            assert button.inner_text().strip() in before

@@ -7,7 +7,8 @@ import pytest
 from building import KINDS, ROOT
 from harness.browsing import QUIET, find_windowless_browser
 from playwright.sync_api import expect
-from serving import serve
+
+from locks_and_quorums.website.serving import serve
 
 from ..accessibility import OF_COLOURS, violations
 from ..cells import PAGE as SAMPLE

@@ -8,17 +8,15 @@ from pathlib import Path
 from types import SimpleNamespace
 
 import pytest
+from all_recordings import load
 from building import ROOT
 from questions import COURSE, QUESTIONS, right_option
+from quorum_register import finished
 
-from locks_and_quorums.compat.simulations import one_leader, pinned_reader
-from locks_and_quorums.recordings import load
+from locks_and_quorums import network
 from locks_and_quorums.recordings.transcripts import output_of
-from locks_and_quorums.simulator import Crash, World, call, explore, sleep
-from locks_and_quorums.topics.quorums import protocol as quorums
+from locks_and_quorums.simulator import explore, search
 from locks_and_quorums.topics.write_conflicts.protocol import compare, four_edits
-
-FIVE = ["r1", "r2", "r3", "r4", "r5"]
 
 
 def transfer(bank):
@@ -240,30 +238,61 @@ def test_the_replica_that_takes_over_may_lack_the_last_step():
 
 
 def test_the_pinned_reader_goes_back():
-    """P17a: in five moves, and only because she is moved."""
-    found = pinned_reader.found()
+    """P17a: only because she is moved."""
 
-    assert not found.ok
-    assert "stop" in " ".join(label for label, _ in found.path)
+    def goes_back(may_move):
+        def steps(state):
+            updated, home, seen = state
+            for replica in {1, 2} - updated:
+                yield "replicate", (updated | {replica}, home, seen)
+            if len(seen) < 2:
+                yield "load", (updated, home, (*seen, home in updated))
+            if may_move:
+                yield "reroute", (updated, 2, seen)
+
+        start = frozenset(), 1, ()
+        return not search(start, steps, lambda state: state[2] != (True, False)).ok
+
+    assert goes_back(may_move=True)
+    assert not goes_back(may_move=False)
     assert right_option("P17a") == "moved"
+
+
+class Database(network.Server):
+    durable = ("log", "leads", "follower")
+
+    def __init__(self, follower=None):
+        self.log, self.leads, self.follower = "", bool(follower), follower
+
+    async def promote(self):
+        self.leads = True
+
+    async def write(self, entry):
+        if not self.leads:
+            return "read-only"
+        self.log += entry
+        network.send(self.follower.replicate(self.log))
+        return "ok"
+
+    async def replicate(self, log):
+        if not self.leads:
+            self.log = log
 
 
 def test_a_leader_that_comes_back_takes_writes_as_before():
     """B1a: it says ok, and the new leader ignores its copies."""
 
-    def late_writer():
-        yield sleep(5_000)
-        return (yield call("leader", ("write", "c")))
+    async def ann():
+        await network.sleep(20)
+        await new.promote()
+        await network.sleep(30)
+        return await old.write("c")
 
-    world = World(seed=1, faults=[one_leader.Failover(at=1_000, promote=2_000)])
-    world.add(one_leader.Server("leader", ["f1"]), one_leader.Server("f1"))
-    world.after(4_000, world.bring_back, "leader")
-    world.start("Ann", late_writer)
-    world.run()
+    old = Database(new := Database())
+    crash = network.Crash("old", at=10, restart=40)
+    world = network.run({"Ann": ann(), "old": old, "new": new}, faults=[crash])
 
-    assert world.results["Ann"] == "ok"
-    assert world.nodes["leader"].log == "c"
-    assert world.nodes["f1"].log == ""
+    assert (world.results["Ann"], old.log, new.log) == ("ok", "c", "")
     assert right_option("B1a") == "accepted"
 
 
@@ -319,15 +348,6 @@ def test_two_writes_of_one_version_both_stay():
     assert right_option("B2b") == "unchanged"
 
 
-def on_five_replicas(operation, *arguments, faults):
-    """Return a client's results."""
-    world = World(seed=1, faults=faults)
-    world.add(*map(quorums.Replica, FIVE))
-    world.start("Ann", operation, FIVE, *arguments)
-    world.run()
-    return world.results
-
-
 def test_the_smallest_read_quorum_that_overlaps_three_of_seven():
     """B8: the write is on replicas 0 to 2."""
     safe = [
@@ -345,19 +365,15 @@ def test_a_completed_quorum_write_survives_one_crash():
 
 
 def test_reads_and_writes_wait_for_their_own_numbers():
-    down = [Crash(name, at=0) for name in FIVE[:2]]
-    options = {"both": "rw", "reads": "r", "writes": "w", "neither": ""}
-    operations = {"r": (quorums.read, 2), "w": (quorums.write, quorums.NEW, 4)}
+    options = {
+        "both": {"read", "write"},
+        "reads": {"read"},
+        "writes": {"write"},
+        "neither": set(),
+    }
 
-    def completed(faults):
-        return "".join(
-            kind
-            for kind, operation in operations.items()
-            if "Ann" in on_five_replicas(*operation, faults=faults)
-        )
-
-    assert completed(down[:1]) == "rw"
-    assert completed(down) == options[right_option("B3")]
+    assert finished(5, w=4, r=2, down=1) == options["both"]
+    assert finished(5, w=4, r=2, down=2) == options[right_option("B3")]
 
 
 def test_the_longest_of_three_logs_has_all_that_two_of_four_stored():

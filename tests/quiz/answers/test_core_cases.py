@@ -8,6 +8,7 @@ from bisect import bisect
 from questions import right_text, who
 
 from locks_and_quorums.topics.quorums import protocol as quorums
+from locks_and_quorums.topics.quorums.async_read import resume
 from locks_and_quorums.topics.read_your_writes.protocol import route_by_position
 from locks_and_quorums.topics.sharding.protocol import (
     salt_hottest,
@@ -42,12 +43,8 @@ def test_three_quorum_reads_during_a_write():
     stored = {n: quorums.NEW if n <= 2 else quorums.OLD for n in range(1, 6)}
 
     def read(*replicas):
-        reading = quorums.read(replicas, 3)
-        next(reading)
-        try:
-            reading.send({n: stored[n] for n in replicas})
-        except StopIteration as end:
-            return end.value
+        responses = tuple((f"r{n}", stored[n]) for n in replicas)
+        return resume(lambda asked: quorums.read(asked, 3), [responses]).record
 
     got = {"Ann": read(1, 3, 4), "Bob": read(3, 4, 5), "Cal": read(1, 2, 5)}
     assert right_text("B2") == who([name for name in got if got[name] == quorums.NEW])

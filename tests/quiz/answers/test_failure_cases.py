@@ -8,20 +8,14 @@ from itertools import combinations, permutations, product
 
 import nbformat
 from questions import COURSE, right_option, right_text, who
+from quorum_register import silent
 
-from locks_and_quorums.simulator import (
-    CasRegister,
-    Cut,
-    Operation,
-    World,
-    call,
-    check_linearizable,
-)
+from locks_and_quorums.network import Cut
+from locks_and_quorums.simulator import CasRegister, Operation, check_linearizable
 from locks_and_quorums.topics.circuit_breakers.protocol import CircuitBreaker
 from locks_and_quorums.topics.consistency_spectrum import protocol_baseball as baseball
 from locks_and_quorums.topics.eventual_consistency import protocol as eventual
 from locks_and_quorums.topics.network_partitions.protocol import suspects
-from locks_and_quorums.topics.quorums.protocol import Replica
 from locks_and_quorums.topics.raft.protocol import ClientRequest, Packet
 from locks_and_quorums.topics.raft.protocol_cluster import Cluster
 
@@ -64,17 +58,11 @@ def test_a_pause_on_a_fast_link_and_on_a_slow_one():
 
 
 def test_a_link_that_fails_in_one_direction():
-    def is_silent(peer):
-        return (yield call(peer, ("read",), timeout=1_000_000)) is None
-
     suspicious = set()
     for node, peer in permutations(["n1", "n2", "n3"], 2):
-        world = World(seed=1, faults=[Cut("n1", "n2", at=0, one_way=True)])
-        world.add(*(Replica(name) for name in ("n1", "n2", "n3") if name != node))
-        world.start(node, is_silent, peer)
-        world.run()
-        if world.results[node]:
-            suspicious.add(node)
+        is_cut = {node, peer} == {"n1", "n2"}
+        faults = [Cut("n1", "n2", at=0, one_way=True)] * is_cut
+        suspicious |= silent({node: (peer, 1_000_000)}, faults)
     assert right_text("C1") == f"Both {who(sorted(suspicious))}"
 
 

@@ -10,18 +10,11 @@ from itertools import combinations
 
 import pytest
 from questions import COURSE, QUESTIONS, is_folded, nearest_option, right_text, who
+from quorum_register import finished, silent
 
+from locks_and_quorums.network import Crash, Cut, Pause
 from locks_and_quorums.quiz.study.catalog import catalog, page_name
-from locks_and_quorums.simulator import (
-    CasRegister,
-    Crash,
-    Cut,
-    Operation,
-    Pause,
-    World,
-    call,
-    check_linearizable,
-)
+from locks_and_quorums.simulator import CasRegister, Operation, check_linearizable
 from locks_and_quorums.topics.cascading_failures.protocol import Site
 from locks_and_quorums.topics.circuit_breakers.protocol import Circuit
 from locks_and_quorums.topics.consensus.protocol import lowest_id
@@ -54,13 +47,7 @@ def failures_survived(size):
 
 
 def both_quorums_finish(size, w, r, down):
-    names = [f"r{n}" for n in range(size)]
-    world = World(seed=1, faults=[Crash(name, at=0) for name in names[:down]])
-    world.add(*map(quorums.Replica, names))
-    world.start("Ann", quorums.write, names, quorums.NEW, w)
-    world.start("Bob", quorums.read, names, r)
-    world.run()
-    return len(world.results) == 2
+    return finished(size, w=w, r=r, down=down) == {"read", "write"}
 
 
 def queue_growth(load, attempts):
@@ -141,15 +128,8 @@ def test_the_servers_that_a_monitor_marks_as_down():
     faults += [Cut(f"watch-{name}", [name], at=0) for name in names[2:5]]
     faults += [Pause(names[5], 0, 60_000_000)]
 
-    def is_down(name):
-        return (yield call(name, ("read",), timeout=5_000_000)) is None
-
-    world = World(seed=1, faults=faults)
-    world.add(*map(quorums.Replica, names))
-    for name in names:
-        world.start(f"watch-{name}", is_down, name)
-    world.run()
-    assert right_text("C1q") == str(sum(world.results.values()))
+    probes = {f"watch-{name}": (name, 5_000_000) for name in names}
+    assert right_text("C1q") == str(len(silent(probes, faults)))
 
 
 def test_elections_in_groups_of_three_and_two():
@@ -263,17 +243,10 @@ def test_the_jobs_that_a_scheduler_duplicates():
     faults = [Crash("n0", at=0), Pause("n3", 0, 60_000_000)]
     faults += [Cut(f"watch-{name}", [name], at=0) for name in names[1:3]]
 
-    def is_silent(name, timeout):
-        return (yield call(name, ("read",), timeout=timeout)) is None
-
-    world = World(seed=1, faults=faults)
-    world.add(*map(quorums.Replica, names))
-    for name in names:
-        world.start(f"watch-{name}", is_silent, name, 10_000_000)
-        world.start(f"client-{name}", is_silent, name, 120_000_000)
-    world.run()
-    silent = world.results
-    twice = [n for n in names if silent[f"watch-{n}"] and not silent[f"client-{n}"]]
+    probes = {f"watch-{name}": (name, 10_000_000) for name in names}
+    probes |= {f"client-{name}": (name, 120_000_000) for name in names}
+    quiet = silent(probes, faults)
+    twice = [n for n in names if f"watch-{n}" in quiet and f"client-{n}" not in quiet]
     assert right_text("C1x") == str(len(twice))
 
 

@@ -1,6 +1,5 @@
 """Import the deck with Anki's own library."""
 
-import json
 import sys
 from dataclasses import replace
 
@@ -11,6 +10,7 @@ if sys.version_info >= (3, 15):
 
 from anki.collection import Collection, ImportAnkiPackageRequest
 from building import ROOT
+from releases.records import published
 
 from locks_and_quorums.quiz.course import open_course
 from locks_and_quorums.quiz.exports.anki_deck import anki_deck
@@ -138,11 +138,7 @@ def test_the_recorded_revisions_are_current():
     course = open_course()
     current = current_revisions(course.folder, cards_of(course))
     stored = stored_revisions(course.folder)
-    released = {
-        id
-        for path in (ROOT / "tests/compat/releases").glob("*.json")
-        for id in json.loads(path.read_bytes())["questions"]
-    }
+    released = set(published("question"))
     stale = [
         id
         for id, revision in current.items() - stored.items()

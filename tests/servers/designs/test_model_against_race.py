@@ -173,7 +173,6 @@ SCENARIOS = {
     "merge-celebrity-posts": {COMPARED: range(7)},
     "merge-read-markers": {COMPARED: range(7)},
     "move-money-once": {SIMULATED: range(20)},
-    "never-skip-a-message": {COMPARED: range(3)},
     "pay-several-accounts": {COMPARED: range(9)},
     "read-on-any-device": {STANDBY: range(4)},
     "repair-a-bid": {COMPARED: range(8)},
@@ -183,11 +182,8 @@ SCENARIOS = {
     "sell-a-gift-card-once": {SIMULATED: range(15)},
     "sell-a-seat": {SIMULATED: range(18)},
     "sell-by-bank-transfer": {SIMULATED: range(13)},
-    "sell-each-seat-once": {SIMULATED: range(7)},
-    "sell-without-refunds": {SIMULATED: range(3)},
     "send-once-in-order": {COMPARED: range(12)},
     "top-up-by-webhook": {SIMULATED: range(4)},
-    "transfer-across-shards": {SIMULATED: range(7)},
 }
 # These send nothing to put in order.
 EMPTY_STARTERS = ["accept-one-ride", "bid-and-close", "claim-a-run"]

@@ -12,14 +12,11 @@ from listings import listing
 from locks_and_quorums.designs import Postgres
 from locks_and_quorums.grading import open_task
 from locks_and_quorums.topics.design_rate_limiter import design as limiter
-from locks_and_quorums.topics.design_ticket_booking import design as tickets
 from locks_and_quorums.topics.design_ticket_booking.scenarios import Shop
 
 SCENARIOS = {
     "sell-a-seat": lambda pay: Shop(pay).expiring_hold(),
     "sell-by-bank-transfer": lambda pay: Shop(pay, transfers=True).race(),
-    "sell-each-seat-once": lambda pay: next(tickets.payments(pay)),
-    "sell-without-refunds": lambda pay: next(tickets.without_refunds(pay)),
     "limit-the-api": lambda allow: next(limiter.api_requests(allow)),
 }
 

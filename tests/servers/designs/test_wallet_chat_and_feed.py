@@ -98,22 +98,19 @@ async def transfer_in_turn(server, name, tables, calls):
 
 
 @pytest.mark.parametrize(
-    ("calls", "second_reply", "balances", "archived_total"),
+    ("calls", "second_reply", "balances"),
     [
-        ([(0, 1, 10), (0, 1, 10)], "accepted", [90, 110, 100, 100], 400),
-        ([(0, 1, 1), (0, 3, 1000)], "mismatch", [99, 101, 100, 100], 1400),
-        ([(0, 1, 1), (1, 3, 500)], "declined", [99, 101, 100, 100], 900),
-        ([(0, 1, 10), (2, 1, 20)], "accepted", [90, 130, 80, 100], 380),
+        ([(0, 1, 10), (0, 1, 10)], "accepted", [90, 110, 100, 100]),
+        ([(0, 1, 1), (0, 3, 1000)], "mismatch", [99, 101, 100, 100]),
+        ([(0, 1, 1), (1, 3, 500)], "declined", [99, 101, 100, 100]),
+        ([(0, 1, 10), (2, 1, 20)], "accepted", [90, 130, 80, 100]),
     ],
 )
 def test_a_reused_key_neither_creates_nor_destroys_money(
-    server, calls, second_reply, balances, archived_total
+    server, calls, second_reply, balances
 ):
     new = transfer_in_turn(server, "move-money-once", transfers.TABLES, calls)
     assert asyncio.run(new) == (["accepted", second_reply], balances)
-
-    old = transfer_in_turn(server, "transfer-across-shards", wallet.ENTRIES, calls)
-    assert sum(asyncio.run(old)[1]) == archived_total
 
 
 @pytest.mark.parametrize(

@@ -10,13 +10,10 @@ from buyers import buyer, crowd, slow
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from locks_and_quorums.compat.simulator import lattice
 from locks_and_quorums.simulator import (
     ScheduleError,
     When,
-    World,
     explore,
-    lanes,
     replay,
 )
 from locks_and_quorums.simulator.interleavings.replay import describe
@@ -249,14 +246,12 @@ def test_a_schedule_that_does_not_fit_is_named(schedule, message):
         replay(crowd(buyer, 2, 5), schedule)
 
 
-def test_that_nothing_bad_was_found_is_said_where_it_is_drawn_or_replayed():
+def test_that_nothing_bad_was_found_is_said_where_it_is_replayed():
     """The first repair that a reader tries leaves the picture below without a run."""
     race = crowd(buyer, 1, 5)
     shortest = explore(race, bad=lambda shop: False).shortest
 
-    with pytest.raises(ScheduleError, match="the search found no bad one"):
-        lanes(race, shortest, values=["stock"])
-    for again in (race, World, 0):
+    for again in (race, 0):
         with pytest.raises(ScheduleError, match="the search found no bad one"):
             replay(again, shortest)
 
@@ -287,33 +282,6 @@ def test_a_client_that_spins_is_refused(merge):
 
     with pytest.raises(ScheduleError, match=r"than 500 steps, .*'buyer .'. .*When"):
         explore(crowd(spinner, 2, 1), merge=merge)
-
-
-@pytest.mark.parametrize(
-    ("clients", "options"), [(3, {}), (2, {"merge": True}), (2, {"limit": 3})]
-)
-def test_a_lattice_of_what_it_cannot_show_is_refused(clients, options):
-    with pytest.raises(ScheduleError, match="two clients and all of at most"):
-        lattice(explore(crowd(buyer, clients, 5), **options))
-
-
-def test_a_lattice_shows_clients_whose_steps_depend_on_the_schedule():
-    def taker(shop, name):
-        yield "look"
-        if shop.stock:
-            shop.stock -= 1
-            yield "take"
-            shop.sold = name
-
-    def race():
-        shop = SimpleNamespace(stock=1, sold=None)
-        return shop, {name: taker(shop, name) for name in ("ann", "bob")}
-
-    drawing = lattice(explore(race, bad=lambda shop: shop.sold == "bob"))
-
-    assert ">ann 2 take<" in drawing.svg
-    assert ">bob 2 take<" in drawing.svg
-    assert drawing.log == ["bob: look", "bob: take", "ann: look"]
 
 
 def test_one_schedule_is_over_before_the_next_begins():

@@ -5,7 +5,6 @@ import sys
 
 import pytest
 
-from locks_and_quorums.compat.simulator import lattice
 from locks_and_quorums.simulator import When, explore, replay
 
 
@@ -47,13 +46,6 @@ def test_a_client_may_yield_in_a_finally_block(options):
     found = explore(crossing, **options)
 
     assert (found.deadlocks, found.shortest) == (2, "01")
-
-
-def test_such_a_race_has_a_graph_and_a_lattice():
-    found = explore(crossing)
-
-    assert found.graph().fewest_moves() == 2
-    assert lattice(found).log == ["ann: take one", "bob: take one"]
 
 
 def test_a_replayed_state_is_that_of_the_last_step():

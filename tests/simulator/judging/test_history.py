@@ -1,4 +1,4 @@
-"""Operations and histories: what is made of a trace, and what is refused."""
+"""Operations and histories: how they are ordered, and what is refused."""
 
 import dataclasses
 
@@ -7,11 +7,6 @@ import pytest
 from locks_and_quorums.simulator import (
     HistoryError,
     Operation,
-    World,
-    begin,
-    end,
-    history,
-    sleep,
 )
 from locks_and_quorums.simulator.judging.history import by_return, in_order
 from locks_and_quorums.simulator.judging.verdict import Verdict
@@ -46,41 +41,6 @@ def test_an_operation_cannot_be_changed_but_copied_with_a_change():
         read.ret = 9
     with pytest.raises(TypeError, match="when"):
         read._replace(when=9)
-
-
-def test_a_history_has_operations_in_order_of_their_calls():
-    def client(first, then):
-        yield sleep(first)
-        yield begin("put", "k", first)
-        yield sleep(then)
-        yield end("done")
-        yield begin("get", "k")
-
-    world = World(seed=1)
-    world.start("ann", client, 10, 50)
-    world.start("bob", client, 20, 5)
-    world.run()
-
-    assert history(world.trace) == [
-        Operation("ann", "put", ("k", 10), "done", 10, 60),
-        Operation("bob", "put", ("k", 20), "done", 20, 25),
-        Operation("bob", "get", ("k",), None, 25, None),
-        Operation("ann", "get", ("k",), None, 60, None),
-    ]
-
-
-def test_an_end_without_a_begin_names_the_mend():
-    def ann():
-        yield end("done")
-
-    world = World(seed=1)
-    world.start("ann", ann)
-    world.run()
-
-    with pytest.raises(
-        HistoryError, match=r"ann: end .*of nothing: yield begin\(\.\.\."
-    ):
-        history(world.trace)
 
 
 def test_operations_are_put_in_order_of_calls_and_of_returns():

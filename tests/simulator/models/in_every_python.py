@@ -1,11 +1,11 @@
-"""Run minicluster's doctests, and print what must be the same in every Python.
+"""Run the simulator's doctests, and print what must be the same in every Python.
 
     PYTHONPATH=. python tests/simulator/models/in_every_python.py
 
 Nothing but the standard library, so Pyodide's core runs it too. It prints JSON:
 `python` (the version), `modules` (how many examples each has), `failed` (what the
 doctests that failed say), `traces` (a hash of the traces of a hundred storms) and
-`searches` (what was found in plain states, in worlds and in a race).
+`searches` (what was found in plain states and in a race).
 """
 
 import contextlib
@@ -19,12 +19,9 @@ import sys
 from importlib import import_module
 
 import figure_8
-from raft import cluster, one_leader_a_term
-from random_worlds import random_world
-from storm import storm, written
+from storm import storm
 
 from locks_and_quorums import simulator
-from locks_and_quorums.compat.simulator import reach
 from locks_and_quorums.simulator import explore, search
 
 
@@ -48,7 +45,7 @@ def hash_of_traces():
     """Return a hash of the traces of a hundred seeds."""
     traces = hashlib.sha256()
     for seed in range(100):
-        traces.update(written(storm(seed)).encode())
+        traces.update(storm(seed).encode())
     return traces.hexdigest()
 
 
@@ -71,10 +68,7 @@ def searches():
     found = [
         search(figure_8.State(), figure_8.steps(False), figure_8.safe),
         explore(race, bad=lambda shop: shop["stock"] != 5, merge=True),
-        reach(lambda: cluster(most_terms=2), one_leader_a_term, limit=2_000),
     ]
-    for seed in range(20):
-        found.append(reach(random_world(seed), lambda world: True, limit=300))
     return [repr(each) for each in found]
 
 

@@ -5,33 +5,11 @@ from functools import partial
 
 import pytest
 
-from locks_and_quorums.compat.simulator import reach
-from locks_and_quorums.simulator import Node, World, explore, search
-from locks_and_quorums.simulator.graphs.state_graph import GraphError
+from locks_and_quorums.simulator import explore, search
 
 
 def counter(limit, fails_at=500):
     return search(0, lambda n: [("add", n + 1)], lambda n: n < fails_at, limit=limit)
-
-
-class Counter(Node):
-    count = 0
-
-    def on_start(self):
-        self.send(self.name, "add")
-
-    def on_message(self, request, message):
-        self.count += 1
-        self.send(self.name, "add")
-
-
-def cluster(limit):
-    def make():
-        world = World(seed=1)
-        world.add(Counter("n1"))
-        return world
-
-    return reach(make, lambda world: world.nodes["n1"].count < 500, limit=limit)
 
 
 def race():
@@ -51,7 +29,6 @@ def interleavings(limit, merge=False):
 
 SEARCHES = [
     (search, counter),
-    (reach, cluster),
     (explore, interleavings),
     (explore, partial(interleavings, merge=True)),
 ]
@@ -88,9 +65,3 @@ def test_a_violation_found_before_the_limit_is_conclusive(merge):
 def test_a_search_that_ends_exactly_at_its_limit_passes():
     assert explore(race, limit=252).ok is True
     assert explore(race, limit=251).ok is None
-
-
-def test_a_simulation_is_never_built_from_part_of_the_states():
-    assert len(counter(limit=100).graph().states) == 501
-    with pytest.raises(GraphError):
-        counter(limit=100, fails_at=5_000).graph()

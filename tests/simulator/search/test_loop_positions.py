@@ -14,14 +14,8 @@ from types import SimpleNamespace
 
 import pytest
 
-from locks_and_quorums.compat.simulator import reach
-from locks_and_quorums.compat.thinking_time import hasty_line
-from locks_and_quorums.grading.answer import UncheckedError
-from locks_and_quorums.simulator import Node, ScheduleError, World, call, explore, sleep
-from locks_and_quorums.simulator.graphs import state_graph
-from locks_and_quorums.simulator.graphs.race import graph_of_race
-from locks_and_quorums.simulator.interleavings.found import Question
-from locks_and_quorums.simulator.search import positions, snapshots, state
+from locks_and_quorums.simulator import ScheduleError, explore
+from locks_and_quorums.simulator.search import positions, state
 from locks_and_quorums.simulator.search.state import freeze
 from locks_and_quorums.simulator.search.unknown import differ
 
@@ -136,79 +130,8 @@ def test_merged_and_plain_searches_agree_on_programs_with_loops(seeds, any_pytho
         assert summary(race, merge=True) == summary(race, merge=False), bodies
 
 
-SPIN_IN_FOR = (
-    "for _ in (1, 1):\n    while not shop['x']: yield 'wait'\n    shop['x'] = 0"
-)
-
-
-def test_a_spin_inside_a_for_is_one_cycle_in_each_round():
-    race = race_of(SPIN_IN_FOR, "yield 'set'\nshop['x'] = 1\n" * 2)
-    counted = race_of(
-        SPIN_IN_FOR.replace("(1, 1)", "range(2)"), "yield 'set'\nshop['x'] = 1\n" * 2
-    )
-    found, expected = (graph_of_race(Question(each)).states for each in (race, counted))
-
-    assert [each.moves for each in found] == [each.moves for each in expected]
-
-
-def test_a_graph_that_cannot_close_its_cycle_says_so(unreadable, monkeypatch):
-    monkeypatch.setattr(state_graph, "MOST_STATES", 20)
-
-    with pytest.raises(state_graph.GraphError, match="more than 20"):
-        graph_of_race(Question(race_of(SPIN_IN_FOR)))
-
-
 def test_leftovers_are_noticed_beside_a_loop(any_python):
     shop, client = {"x": 0}, client_of("for _ in 'aa':\n    yield 'a'; shop['x'] += 1")
 
     with pytest.raises(ScheduleError, match="anew"):
         explore(lambda: (shop, {"Ann": client(shop)}))
-
-
-class Counter(Node):
-    total = 0
-
-    def on_message(self, request, message):
-        self.total += 1
-        self.reply(request, None)
-
-
-def world_of(client):
-    world = World(seed=1)
-    world.add(Counter("n1"))
-    for name in "ann", "bob":
-        world.start(name, client)
-    return world
-
-
-def test_a_cluster_search_reaches_the_end_of_a_loop(any_python, monkeypatch):
-    def client():
-        for _ in (1, 1, 1):
-            yield sleep(1)
-        yield call("n1", "add")
-
-    monkeypatch.setattr(snapshots, "LOOK_EVERY", 1)
-    found = reach(
-        lambda: world_of(client), bool, outcome=lambda world: world.nodes["n1"].total
-    )
-
-    assert (found.ok, set(found.outcomes)) == (True, {2})
-
-
-def hasty_in_the_last_round():
-    def editor(page):
-        for _ in (1, 1, 1):
-            yield "think"
-        page.text += "A"
-
-    page = SimpleNamespace(text="")
-    return page, {"Ann": editor(page)}
-
-
-def test_an_archived_grader_looks_at_every_round():
-    assert hasty_line(hasty_in_the_last_round, "text", "?{}".format)
-
-
-def test_an_archived_grader_passes_nothing_that_it_cannot_read(unreadable):
-    with pytest.raises(UncheckedError):
-        hasty_line(hasty_in_the_last_round, "text", "?{}".format)

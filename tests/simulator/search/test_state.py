@@ -4,8 +4,8 @@ from collections import Counter, OrderedDict, deque
 
 import pytest
 
-from locks_and_quorums.simulator import World, explore
-from locks_and_quorums.simulator.cluster.actions import Request
+from locks_and_quorums.simulator import explore
+from locks_and_quorums.simulator.cluster.world import World
 from locks_and_quorums.simulator.search.state import freeze
 
 
@@ -58,19 +58,6 @@ def test_a_finished_generator_is_no_other():
     list(done)
 
     assert freeze(done) != freeze(one())
-
-
-def test_a_reply_to_one_call_is_not_a_reply_to_another():
-    first, second = (Request("ann", "n1", "x", call, number=7) for call in (1, 2))
-
-    assert freeze(first) != freeze(second)
-
-
-def test_two_requests_with_the_same_contents_are_the_same():
-    """A node that keeps one is in the same state, whatever the message's number."""
-    first, second = (Request("ann", "n1", "x", 1, number) for number in (7, 8))
-
-    assert freeze(first) == freeze(second)
 
 
 @pytest.mark.parametrize(
@@ -195,7 +182,7 @@ def test_a_client_may_be_half_way_through_an_iterator_and_use_a_module():
 
 
 def test_a_world_counts_for_nothing():
-    assert freeze(World(seed=1)) == freeze(World(seed=2))
+    assert freeze(World()) == freeze(World())
 
 
 def test_what_cannot_be_compared_is_named():

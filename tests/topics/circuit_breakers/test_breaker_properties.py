@@ -9,7 +9,6 @@ from building import ROOT
 from hypothesis import Phase, given, settings
 from hypothesis import strategies as st
 
-from locks_and_quorums.compat.simulations.one_breaker import Breaker
 from locks_and_quorums.topics.circuit_breakers.protocol import CircuitBreaker
 
 pytestmark = pytest.mark.slow
@@ -17,6 +16,22 @@ pytestmark = pytest.mark.slow
 CHAPTER = ROOT / "book" / "circuit-breakers.ipynb"
 WAIT = 10  # seconds
 SETTINGS = settings(max_examples=200, phases=[Phase.generate])
+
+
+class Breaker:
+    """The promise in its plainest form, which the broken breakers below vary."""
+
+    limit = 5  # failures in a row
+    failures = 0
+    open_until = 0  # seconds
+
+    def allows(self, now):
+        return now >= self.open_until
+
+    def ended(self, ok, now):
+        self.failures = 0 if ok else self.failures + 1
+        if self.failures >= self.limit:
+            self.open_until = now + 10
 
 
 def some_calls(seed):

@@ -9,8 +9,10 @@ from types import SimpleNamespace
 import pytest
 from hypothesis import Phase, given, settings
 from hypothesis import strategies as st
+from unreliable_network import run_unreliably
 
-from locks_and_quorums.simulator import ClockJump, Node, World
+from locks_and_quorums import network
+from locks_and_quorums.network import ClockJump, now
 from locks_and_quorums.topics.clock_skew.protocol import (
     hybrid_clock,
     last_write_wins,
@@ -22,34 +24,39 @@ pytestmark = pytest.mark.slow
 MS = 1_000
 
 
-class Server(Node):
+class Server(network.Server):
     row = (0, "off")
 
     def stamp(self):
-        return wall_clock(self.clock(), self.row[0])
+        return wall_clock(now(), self.row[0])
 
     def keep(self, row):
         self.row = last_write_wins(self.row, row)
 
-    def on_write(self, value):
+    async def main(self):
+        for at, value in self.writes:
+            network.create_task(self.write(at, value))
+
+    async def write(self, at, value):
+        await network.sleep(at)
         row = self.stamp(), value
         self.keep(row)
-        self.send("east" if self.name == "west" else "west", row)
+        network.send(self.peer.replicate(row))
 
-    def on_message(self, request, row):
+    async def replicate(self, row):
         self.keep(row)
 
 
 class Hybrid(Server):
     def stamp(self):
-        return hybrid_clock(self.clock(), self.row[0])
+        return hybrid_clock(now(), self.row[0])
 
 
 class NotLater(Hybrid):
     """Gives a write the latest timestamp that it has seen, and not a later one."""
 
     def stamp(self):
-        return max(self.clock(), self.row[0])
+        return max(now(), self.row[0])
 
 
 SCHEDULE = st.builds(
@@ -80,8 +87,8 @@ def traced(kind, heard, writes):
     class Traced(kind):
         def keep(self, row):
             if row[1] not in writes:  # its own, which is new
-                writes[row[1]] = row[0], frozenset(heard[self.name])
-            heard[self.name].add(row[1])
+                writes[row[1]] = row[0], frozenset(heard[self.place])
+            heard[self.place].add(row[1])
             super().keep(row)
 
     return Traced
@@ -90,20 +97,24 @@ def traced(kind, heard, writes):
 def run(schedule, kind):
     """Run a schedule; return the servers, what each has heard of, and all writes."""
     heard, writes = {"west": set(), "east": set()}, {}
-    world = World(
+    servers = {name: traced(kind, heard, writes)() for name in heard}
+    for (name, server), peer in zip(servers.items(), ("east", "west"), strict=True):
+        server.place, server.peer = name, servers[peer]
+        # What each writes is another value, so that writes can be told apart.
+        server.writes = tuple(
+            (at * MS, f"write {number}")
+            for number, (place, at) in enumerate(schedule.writes)
+            if place == name
+        )
+    run_unreliably(
+        servers,
         seed=schedule.seed,
-        latency=lambda stream, *_: stream.randint(1, schedule.slowest * MS),
+        latency=lambda rng, *_: rng.randint(1, schedule.slowest * MS),
         loss=schedule.loss,
         duplication=schedule.duplication,
         faults=[ClockJump(name, at * MS, by * MS) for name, at, by in schedule.jumps],
     )
-    server = traced(kind, heard, writes)
-    world.add(server("west"), server("east"))
-    for number, (name, at) in enumerate(schedule.writes):
-        # What each writes is another value, so that writes can be told apart.
-        world.after(at * MS, world.nodes[name].on_write, f"write {number}")
-    world.run()
-    return world.nodes, heard, writes
+    return servers, heard, writes
 
 
 def later_writes_win(kind):

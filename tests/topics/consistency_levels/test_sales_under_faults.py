@@ -9,11 +9,9 @@ from types import SimpleNamespace
 import pytest
 from hypothesis import Phase, given, settings
 from hypothesis import strategies as st
+from unreliable_network import run_unreliably, within
 
-from locks_and_quorums.compat.simulations.three_reads import (
-    absolute,
-)
-from locks_and_quorums.simulator import Node, World, call, sleep
+from locks_and_quorums.network import Server, send, sleep
 from locks_and_quorums.topics.consistency_levels.protocol import (
     compare_and_set,
     guarded_decrement,
@@ -26,41 +24,39 @@ STOCK = 12
 TRIES = 40  # of a customer; then she is in doubt
 
 
-class Copy(Node):
+class Copy(Server):
     stock = STOCK
 
-    def on_message(self, request, message):
-        if request.source == "leader":
-            self.stock = message
-        else:
-            self.reply(request, self.stock)
+    async def read(self):
+        return self.stock
+
+    async def replicate(self, stock):
+        self.stock = stock
 
 
-class Leader(Node):
+class Leader(Server):
     """Sells once for each key, and remembers what it has answered."""
 
     write = staticmethod(compare_and_set)
     keeps_keys = True
 
-    def __init__(self, name):
-        super().__init__(name)
-        self.stock, self.answers = STOCK, {}
+    def __init__(self, copy):
+        self.stock, self.answers, self.copy = STOCK, {}, copy
 
-    def on_message(self, request, message):
-        if message == "read":
-            self.reply(request, self.stock)
-            return
-        key, read = message
+    async def read(self):
+        return self.stock
+
+    async def sell(self, key, read):
         if not self.keeps_keys or key not in self.answers:
             new = type(self).write(self.stock, read)
             self.answers[key] = "refused" if new is None else "sold"
             self.stock = self.stock if new is None else new
-            self.send("copy", self.stock)
-        self.reply(request, self.answers[key])
+            send(self.copy.replicate(self.stock))
+        return self.answers[key]
 
 
 class Absolute(Leader):
-    write = staticmethod(absolute)
+    write = staticmethod(lambda stock, read: read - 1)
 
 
 class Relative(Leader):
@@ -75,22 +71,20 @@ class RelativeWithoutKeys(Relative):
     keeps_keys = False
 
 
-def customer(name, seed, told):
+async def customer(name, seed, leader, copy):
     """Buy one: read the copy first, and after a refusal the leader."""
-    yield sleep(random.Random(f"{seed} {name}").randint(0, 300) * MS)
+    await sleep(random.Random(f"{seed} {name}").randint(0, 300) * MS)
     read, number = None, 0
-    told[name] = "in doubt"
     for _ in range(TRIES):
         if read is None:
-            server = "leader" if number else "copy"
-            read = yield call(server, "read", timeout=100 * MS)
+            read = await within(100 * MS, (leader if number else copy).read())
             continue
-        said = yield call("leader", ((name, number), read), timeout=100 * MS)
+        said = await within(100 * MS, leader.sell((name, number), read))
         if said == "sold":
-            told[name] = said
-            return
+            return said
         if said == "refused":
             read, number = None, number + 1
+    return "in doubt"
 
 
 SCHEDULE = st.builds(
@@ -106,23 +100,21 @@ SCHEDULE = st.builds(
 def run(schedule, kind):
     """Let the customers buy; return what is left, and what each was told."""
 
-    def latency(stream, source, destination, message):
+    def latency(rng, source, destination):
         is_copy = (source, destination) == ("leader", "copy")
-        return stream.randint(1, schedule.late if is_copy else 40) * MS
+        return rng.randint(1, schedule.late if is_copy else 40) * MS
 
-    world = World(
+    leader = kind(copy := Copy())
+    names = [f"customer {number}" for number in range(schedule.customers)]
+    world = run_unreliably(
+        {"leader": leader, "copy": copy}
+        | {name: customer(name, schedule.seed, leader, copy) for name in names},
         seed=schedule.seed,
         latency=latency,
         loss=schedule.loss,
         duplication=schedule.duplication,
     )
-    world.add(kind("leader"), Copy("copy"))
-    told = {}
-    for number in range(schedule.customers):
-        name = f"customer {number}"
-        world.start(name, customer, name, schedule.seed, told)
-    world.run()
-    return world.nodes["leader"].stock, list(told.values())
+    return leader.stock, list(world.results.values())
 
 
 def keeps_each_sale(kind):

@@ -9,8 +9,10 @@ from types import SimpleNamespace
 import pytest
 from hypothesis import Phase, given, settings
 from hypothesis import strategies as st
+from unreliable_network import run_unreliably
 
-from locks_and_quorums.simulator import Cut, Node, World
+from locks_and_quorums import network
+from locks_and_quorums.network import Cut
 from locks_and_quorums.topics.eventual_consistency.protocol import (
     OLD,
     SERVERS,
@@ -25,22 +27,28 @@ QUIET = 10  # seconds after which nobody writes and no link is cut
 SECOND = 1_000_000
 
 
-class Server(Node):
+class Server(network.Server):
     """Sends its row to every peer once per second."""
 
     row = OLD
 
-    def on_start(self):
-        self.set_timer("tell", SECOND)
+    async def main(self):
+        for at, row in self.writes:
+            network.create_task(self.write(at, row))
+        while True:
+            await network.sleep(SECOND)
+            self.tell()
 
-    def on_timer(self, name):
-        for peer in SERVERS:
-            if peer != self.name:
-                self.send(peer, self.row)
-        self.set_timer("tell", SECOND)
+    def tell(self):
+        for peer in self.peers:
+            network.send(peer.receive(self.row))
 
-    def on_message(self, request, row):
+    async def receive(self, row):
         self.row = merge(self.row, row)
+
+    async def write(self, at, row):
+        await network.sleep(at)
+        await self.receive(row)
 
 
 class TellsOnce(Server):
@@ -48,16 +56,14 @@ class TellsOnce(Server):
 
     told = OLD
 
-    def on_timer(self, name):
-        if self.row == self.told:
-            self.set_timer("tell", SECOND)
-        else:
+    def tell(self):
+        if self.row != self.told:
             self.told = self.row
-            super().on_timer(name)
+            super().tell()
 
 
 class KeepsWhatCameLast(Server):
-    def on_message(self, request, row):
+    async def receive(self, row):
         self.row = overwrite(self.row, row)
 
 
@@ -75,9 +81,19 @@ SCHEDULE = st.builds(
 
 def rows_after(schedule, kind):
     """Run a schedule; return the rows of all servers, and the latest one written."""
-    world = World(
+    servers = {name: kind() for name in SERVERS}
+    writes = [
+        (name, at * SECOND, Row(number, f"place {number}"))
+        for number, (name, at) in enumerate(schedule.writes, start=1)
+    ]
+    for name, server in servers.items():
+        server.peers = tuple(each for each in servers.values() if each is not server)
+        server.writes = tuple((at, row) for who, at, row in writes if who == name)
+    run_unreliably(
+        servers,
+        until=(QUIET + 25) * SECOND,
         seed=schedule.seed,
-        latency=lambda stream, *_: stream.randint(1, schedule.slowest) * 1_000,
+        latency=lambda rng, *_: rng.randint(1, schedule.slowest) * 1_000,
         loss=schedule.loss,
         duplication=schedule.duplication,
         faults=[
@@ -86,13 +102,7 @@ def rows_after(schedule, kind):
             if (until := (QUIET + 1) * SECOND)
         ],
     )
-    world.add(*map(kind, SERVERS))
-    latest = OLD
-    for number, (name, at) in enumerate(schedule.writes, start=1):
-        latest = Row(number, f"place {number}")
-        world.after(at * SECOND, world.nodes[name].on_message, None, latest)
-    world.run((QUIET + 25) * SECOND)
-    return {node.row for node in world.nodes.values()}, latest
+    return {each.row for each in servers.values()}, writes[-1][2] if writes else OLD
 
 
 def all_agree(kind):

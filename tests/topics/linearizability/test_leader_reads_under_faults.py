@@ -1,25 +1,18 @@
 """The exercise's rule for a leader's reads, under faults."""
 
 from dataclasses import dataclass
+from random import Random
 
 import pytest
 from hypothesis import Phase, example, given, settings
 from hypothesis import strategies as st
+from unreliable_network import run_unreliably, within
 
+from locks_and_quorums import network
 from locks_and_quorums.grading import open_task
 from locks_and_quorums.grading.answer import Answer
-from locks_and_quorums.simulator import (
-    CasRegister,
-    Crash,
-    Cut,
-    Node,
-    World,
-    begin,
-    call,
-    check_linearizable,
-    end,
-    history,
-)
+from locks_and_quorums.network import Crash, Cut, now, send, sleep, wait_until
+from locks_and_quorums.simulator import CasRegister, Operation, check_linearizable
 from locks_and_quorums.topics.linearizability.exercise_know_that_you_lead import Reply
 
 pytestmark = pytest.mark.slow
@@ -30,7 +23,7 @@ NAMES = ("n1", "n2", "n3")
 TASK = open_task("know-that-you-lead")
 
 
-class Server(Node):
+class Server(network.Server):
     """A server of Raft in small: it keeps one price instead of a log.
 
     Terms, votes and the price are on disk. A leader counts a price only once a majority
@@ -44,46 +37,46 @@ class Server(Node):
     voted = None  # for whom, in this term
     held = (0, 0, 0)  # the term in which it was stored, its number, the price
 
-    def on_start(self):
+    def __init__(self, name, seed):
+        self.me, self.seed = name, seed
         self.leads = False
         self.agreed = frozenset()  # who has voted for it, or stored what it holds
         self.counts = None  # as leader: the price that a majority has
-        self.writer = None  # the request that waits for it
-        self.replies, self.reads = (), ()
+        self.replies = ()
+
+    async def main(self):
         self.be_patient()
+        while True:
+            await sleep(2 * MS)
+            if self.leads:
+                self.ask_who_follows()
+            elif now() >= self.deadline:
+                self.enter(self.term + 1, voted=self.me)
+                self.agreed = frozenset([self.me])
+                self.tell_others("vote?", self.held)
 
     def be_patient(self):
-        self.set_timer("silence", self.stream.randint(8 * MS, 16 * MS))
-
-    def on_timer(self, name):
-        if name == "silence":
-            self.enter(self.term + 1, voted=self.name)
-            self.agreed = frozenset([self.name])
-            self.tell_others("vote?", self.held)
-        elif self.leads:
-            self.ask_who_follows()
+        patience = Random(f"{self.seed} {self.me} {now()}").randint(8 * MS, 16 * MS)
+        self.deadline = now() + patience
 
     def enter(self, term, voted=None):
         self.term, self.voted, self.leads = term, voted, False
         self.be_patient()
 
-    def tell_others(self, *message):
-        for name in NAMES:
-            if name != self.name:
-                self.send(name, (self.term, *message))
+    def tell(self, name, *message):
+        send(self.peers[name].receive(self.me, self.term, *message))
 
-    def on_message(self, request, message):
-        if request.call is not None:
-            if self.leads:
-                self.on_client(request, *message)
-            return
-        term, kind, *rest = message
+    def tell_others(self, *message):
+        for name in self.peers:
+            self.tell(name, *message)
+
+    async def receive(self, source, term, kind, *rest):
         if term > self.term:
             self.enter(term)
         if kind == "follow?":  # who asks in an old term is told of the new one
-            self.send(request.source, (self.term, "reply", term == self.term, *rest))
+            self.tell(source, "reply", term == self.term, *rest)
         if term == self.term:
-            getattr(self, f"on_{kind.rstrip('?')}")(request.source, *rest)
+            getattr(self, f"on_{kind.rstrip('?')}")(source, *rest)
 
     def on_vote(self, source, held=None):
         if held is None:
@@ -93,66 +86,66 @@ class Server(Node):
         elif self.voted in (None, source) and self.would_follow(held):
             self.voted = source
             self.be_patient()
-            self.send(source, (self.term, "vote"))
+            self.tell(source, "vote")
 
     def would_follow(self, held):
         return held[:2] >= self.held[:2]
 
     def lead(self):
-        self.leads, self.counts = True, None
-        self.cancel_timer("silence")
-        self.replies, self.reads, self.writer = (), (), None
+        self.leads, self.counts, self.replies = True, None, ()
         self.store(self.held[2])
         self.ask_who_follows()
 
     def store(self, price):
         self.held = self.term, self.held[1] + 1, price
-        self.agreed = frozenset([self.name])
+        self.agreed = frozenset([self.me])
         self.tell_others("store", self.held)
 
     def on_store(self, source, held):
         self.be_patient()
         self.held = max(self.held, held)
-        self.send(source, (self.term, "stored", held))
+        self.tell(source, "stored", held)
 
     def on_stored(self, source, held):
         if self.leads and held == self.held:
             self.agreed |= {source}
             self.counts = self.held[2]
-            if self.writer:
-                self.reply(self.writer, "ok")
-                self.writer = None
-
-    def on_client(self, request, kind, *rest):
-        if self.counts is None:
-            return  # it has not got its own term to a majority yet
-        if kind == "read":
-            self.reads = (*self.reads, (request, self.world.now))
-            self.answer_reads()
-        elif self.writer is None and len(self.agreed) > 1:
-            self.writer = request
-            self.store(*rest)
 
     def ask_who_follows(self):
-        self.tell_others("follow?", self.world.now)
+        self.tell_others("follow?", now())
         if self.held[0] == self.term and len(self.agreed) < 2:
             self.tell_others("store", self.held)  # the first copies may be lost
-        self.set_timer("ask", 2 * MS)
 
     def on_follow(self, source, asked):
         self.be_patient()
 
     def on_reply(self, source, follows, asked):
         if self.leads:
-            reply = Reply(source, follows, asked, self.world.now)
-            self.replies = (*self.replies, reply)[-8:]
-            self.answer_reads()
+            self.replies = (*self.replies, Reply(source, follows, asked, now()))[-8:]
 
-    def answer_reads(self):
-        for request, began in self.reads:
-            if self.may_answer(began, list(self.replies), len(NAMES)):
-                self.reply(request, self.counts)
-                self.reads = tuple(each for each in self.reads if each[0] != request)
+    def serves(self, term):
+        """Say whether it leads in a term, and has got that term to a majority."""
+        return self.leads and self.term == term and self.counts is not None
+
+    async def read(self):
+        term, began = self.term, now()
+
+        def is_confirmed():
+            replies = list(self.replies)
+            return self.serves(term) and self.may_answer(began, replies, len(NAMES))
+
+        if self.serves(term):
+            await wait_until(is_confirmed)
+            return self.counts
+        return None
+
+    async def write(self, price):
+        term = self.term
+        if self.serves(term) and len(self.agreed) > 1:
+            self.store(price)
+            await wait_until(lambda: self.serves(term) and self.counts == price)
+            return "ok"
+        return None
 
 
 @dataclass(frozen=True)
@@ -184,34 +177,44 @@ SCHEDULE = st.builds(
 )
 
 
-def client(server, value):
-    """Ask a server once; who gets no answer never ends."""
-    yield begin("read") if value is None else begin("write", value)
-    message = ("read",) if value is None else ("write", value)
-    said = yield call(server, message, timeout=100 * MS)
-    if said is not None:
-        yield end(said)
+async def client(name, server, value):
+    """Ask a server once. Without an answer, the operation never ends."""
+    began = now()
+    said = await within(100 * MS, server.write(value) if value else server.read())
+    kind, arguments = ("write", (value,)) if value else ("read", ())
+    return Operation(
+        name, kind, arguments, said, began, None if said is None else now()
+    )
 
 
 def run(schedule, kind):
     """Return the history of a schedule."""
 
-    def latency(stream, source, destination, message):
+    def latency(stream, source, destination):
         return stream.randint(1, schedule.slowest)
 
     faults = [Crash(name, at, at + time) for name, at, time in schedule.crashes]
     for name, at, time in schedule.cuts:
         others = [other for other in NAMES if other != name]
         faults.append(Cut(name, others, at=at, until=at + time))
-    world = World(
-        seed=schedule.seed, latency=latency, loss=schedule.loss, faults=faults
-    )
-    world.add(*map(kind, NAMES))
+    system = {name: kind(name, schedule.seed) for name in NAMES}
+    for name in NAMES:
+        system[name].peers = {each: system[each] for each in NAMES if each != name}
+    start_at = {}
     for number, (server, at, writes) in enumerate(schedule.requests, 1):
-        value = number if writes else None
-        world.start(f"user {number}", client, server, value, delay=at)
-    world.run(until=200 * MS)
-    return history(world.trace)
+        name = f"user {number}"
+        system[name] = client(name, system[server], number if writes else None)
+        start_at[name] = at
+    world = run_unreliably(
+        system,
+        seed=schedule.seed,
+        latency=latency,
+        loss=schedule.loss,
+        faults=faults,
+        start_at=start_at,
+        until=200 * MS,
+    )
+    return list(world.results.values())
 
 
 # n1 leads and is cut off from 28 ms on. n2 is elected, takes a write, and n1 is asked.

@@ -1,10 +1,11 @@
 """What synchronous replication and home regions each prevent, and what they cost."""
 
 from functools import partial
+from itertools import permutations
 
 import pytest
 
-from locks_and_quorums.compat.simulations import three_regions
+from locks_and_quorums import network
 from locks_and_quorums.simulator import search
 from locks_and_quorums.topics.multi_leader import protocol
 
@@ -35,11 +36,28 @@ def test_durability_and_conflicts_are_independent(synchronous, home):
 @pytest.mark.parametrize("leader", protocol.REGIONS)
 @pytest.mark.parametrize("synchronous", [False, True])
 def test_latency_matches_a_timed_simulation(leader, synchronous):
-    kind = three_regions.Majority if synchronous else three_regions.Leader
-    for user, region in three_regions.LIVES_IN.items():
-        expected = three_regions.waits(user, leader, kind)
+    class Region(network.Server):
+        async def store(self):
+            pass
 
-        assert protocol.write_latency(region, leader, synchronous) == expected
+        async def write(self, peers):
+            if synchronous:
+                await network.quorum(1, [each.store() for each in peers])
+
+    async def user(regions):
+        await regions[leader].write([regions[r] for r in regions if r != leader])
+        return network.now()
+
+    for home in protocol.REGIONS:
+        regions = {name: Region() for name in protocol.REGIONS}
+        places = {"user": home} | {name: name for name in regions}
+        one_way = {
+            (a, b): protocol.round_trip(places[a], places[b]) / 2
+            for a, b in permutations(places, 2)
+        }
+        waited = network.run({"user": user(regions)} | regions, slow=one_way).results
+
+        assert protocol.write_latency(home, leader, synchronous) == waited["user"]
 
 
 @pytest.mark.parametrize(("rtt", "shipped"), [(1, 100), (80, 96), (220, 88), (2000, 1)])

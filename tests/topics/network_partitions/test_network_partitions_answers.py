@@ -5,8 +5,9 @@ from statistics import NormalDist
 
 import pytest
 from questions import QUESTIONS
+from unreliable_network import within
 
-from locks_and_quorums.simulator import Crash, Cut, Node, Pause, World, call, sleep
+from locks_and_quorums.network import Crash, Cut, Pause, Server, run, sleep
 
 MS = 1_000  # microseconds
 FAULTS = {  # from 50 ms on, by the key of its option
@@ -17,23 +18,22 @@ FAULTS = {  # from 50 ms on, by the key of its option
 }
 
 
-class Peer(Node):
-    def on_message(self, request, message):
-        self.reply(request, "yes")
+class Peer(Server):
+    async def ping(self):
+        return "yes"
 
 
-def ask():
+async def ask(peer):
     while True:
-        yield call("peer", "there?", timeout=40 * MS)
-        yield sleep(40 * MS)
+        await within(40 * MS, peer.ping())
+        await sleep(40 * MS)
 
 
 def heard(fault, until):
     """Return when n1 has heard from its peer, which has one of the faults."""
-    world = World(seed=1, latency=10 * MS, faults=[fault])
-    world.add(Peer("peer"))
-    world.start("n1", ask)
-    world.run(until=until)
+    peer = Peer()
+    system = {"n1": ask(peer), "peer": peer}
+    world = run(system, latency=10 * MS, faults=[fault], until=until)
     return [e.time for e in world.trace if (e.who, e.kind) == ("n1", "receive")]
 
 

@@ -4,18 +4,18 @@ import sqlite3
 from contextlib import closing
 
 import pytest
+from all_recordings import load
+from contention import (
+    count_retries,
+    retries_per_write,
+)
 
-from locks_and_quorums.recordings import load
 from locks_and_quorums.topics.optimistic_locking.protocol import (
     Application,
     State,
     lost_updates,
     steps,
     update_with_retry,
-)
-from locks_and_quorums.topics.optimistic_locking.protocol_contention import (
-    count_retries,
-    retries_per_write,
 )
 
 

@@ -3,8 +3,8 @@
 from functools import partial
 
 import pytest
+from all_recordings import load
 
-from locks_and_quorums.recordings import load
 from locks_and_quorums.topics.pessimistic_locking.protocol import (
     Database,
     Session,

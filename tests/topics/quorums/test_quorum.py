@@ -1,30 +1,17 @@
 """The nodes of the chapter on quorums, under thousands of schedules of faults."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from itertools import product
 
 import pytest
 from hypothesis import Phase, given, settings
 from hypothesis import strategies as st
+from quorum_register import Replica, real_quorums, write
+from unreliable_network import run_unreliably
 
-from locks_and_quorums.simulator import (
-    CasRegister,
-    Crash,
-    Cut,
-    World,
-    begin,
-    call,
-    check_linearizable,
-    end,
-    history,
-    sleep,
-)
-from locks_and_quorums.topics.quorums.protocol import (
-    Replica,
-    read,
-    read_with_write_back,
-    write,
-)
+from locks_and_quorums.network import Crash, Cut, now, quorum, sleep
+from locks_and_quorums.simulator import CasRegister, Operation, check_linearizable
+from locks_and_quorums.topics.quorums.protocol import read, read_with_write_back
 
 MS = 1_000
 SCHEDULES = 2_000  # of each property
@@ -69,20 +56,22 @@ SCHEDULE = st.builds(
 )
 
 
-def writer(schedule, write):
+async def writer(schedule, write, replicas, history):
     for version in range(2, schedule.writes + 2):
-        yield begin("write", version)
-        yield from write(NAMES, (version, version))
-        yield end()
-        yield sleep(schedule.pause)
+        key = "Ann", version
+        history[key] = asked = Operation("Ann", "write", (version,), call=now())
+        await write(replicas, (version, version))
+        history[key] = replace(asked, ret=now())
+        await sleep(schedule.pause)
 
 
-def reader(schedule, read):
-    for _ in range(schedule.reads):
-        yield begin("read")
-        _, value = yield from read(NAMES)
-        yield end(value if value != "old" else 1)
-        yield sleep(schedule.pause)
+async def reader(name, schedule, read, replicas, history):
+    for number in range(schedule.reads):
+        began = now()
+        _, value = await read(replicas)
+        value = value if value != "old" else 1
+        history[name, number] = Operation(name, "read", (), value, began, now())
+        await sleep(schedule.pause)
 
 
 def some_time(stream, schedule, ends):
@@ -102,19 +91,21 @@ def run(schedule, kind, read, write):
     for client, (replica, at, duration) in schedule.cuts:
         if client in clients:
             faults.append(Cut(client, replica, at=at, until=at + duration))
-    world = World(
-        seed=schedule.seed,
-        latency=lambda stream, *ends: some_time(stream, schedule, ends[:2]),
-        loss=schedule.loss,
-        duplication=schedule.duplication,
-        faults=faults,
-    )
-    world.add(*map(kind, NAMES))
-    world.start("Ann", writer, schedule, write)
+    replicas, history = [kind() for _ in NAMES], {}
+    system = dict(zip(NAMES, replicas, strict=True))
+    system["Ann"] = writer(schedule, write, replicas, history)
     for name in clients[1:]:
-        world.start(name, reader, schedule, read)
-    world.run()
-    return history(world.trace)
+        system[name] = reader(name, schedule, read, replicas, history)
+    with real_quorums():
+        run_unreliably(
+            system,
+            seed=schedule.seed,
+            latency=lambda stream, *ends: some_time(stream, schedule, ends),
+            loss=schedule.loss,
+            duplication=schedule.duplication,
+            faults=faults,
+        )
+    return list(history.values())
 
 
 def stays_linearizable(kind=Replica, read=read_with_write_back, write=write):
@@ -141,10 +132,8 @@ def test_reads_that_write_back_are_linearizable_whatever_fails():
 class TakesWhateverComes(Replica):
     """A replica that lets an older version replace a newer one."""
 
-    def on_message(self, request, message):
-        if message[0] == "write":
-            _, self.stored = message
-        self.reply(request, self.stored)
+    async def write(self, record):
+        self.stored = record
 
 
 class Forgets(Replica):
@@ -153,21 +142,18 @@ class Forgets(Replica):
     durable = ()
 
 
-def reads_from_one(replicas):
-    replies = yield call(replicas, ("read",), quorum=1)
-    newest = max(replies.values())
-    yield call(replicas, ("write", newest), quorum=2)
-    return newest
+async def reads_from_one(replicas):
+    return await read_with_write_back(replicas, r=1)
 
 
-def writes_back_the_older(replicas):
-    replies = yield call(replicas, ("read",), quorum=2)
-    yield call(replicas, ("write", min(replies.values())), quorum=2)
-    return max(replies.values())
+async def writes_back_the_older(replicas):
+    responses = await quorum(2, [each.read() for each in replicas])
+    await write(replicas, min(responses.values()))
+    return max(responses.values())
 
 
-def writes_to_one(replicas, new):
-    yield call(replicas, ("write", new), quorum=1)
+async def writes_to_one(replicas, new):
+    await write(replicas, new, w=1)
 
 
 @pytest.mark.parametrize(
@@ -191,16 +177,17 @@ def test_without_one_of_its_rules_it_is_not(broken):
 def test_a_read_finds_each_write_that_has_ended(r, w):
     """The overlap itself, with three replicas: it needs no write-back."""
 
-    def client():
+    async def client(replicas):
         for version in range(2, 6):
-            yield call(NAMES, ("write", (version, version)), quorum=w)
-            replies = yield call(NAMES, ("read",), quorum=r)
-            assert max(replies.values()) == (version, version)
+            await write(replicas, (version, version), w)
+            assert await read(replicas, r) == (version, version)
         return "done"
 
     for seed in range(200):
-        world = World(seed=seed, latency=lambda stream, *_: stream.randint(1, 40 * MS))
-        world.add(*map(Replica, NAMES))
-        world.start("Ann", client)
-        world.run()
+        servers = {name: Replica() for name in NAMES}
+        system = {"Ann": client(list(servers.values())), **servers}
+        with real_quorums():
+            world = run_unreliably(
+                system, seed=seed, latency=lambda rng, *_: rng.randint(1, 40 * MS)
+            )
         assert world.results == {"Ann": "done"}

@@ -7,6 +7,7 @@ from itertools import combinations, product
 import pytest
 
 from locks_and_quorums.simulator import CasRegister, Operation, check_linearizable
+from locks_and_quorums.topics.quorums.async_read import resume
 from locks_and_quorums.topics.quorums.diagram import game, scene
 from locks_and_quorums.topics.quorums.diagram_sizes import worst_case
 from locks_and_quorums.topics.quorums.protocol import OLD, read, read_with_write_back
@@ -14,7 +15,6 @@ from locks_and_quorums.topics.quorums.protocol_states import (
     READERS,
     State,
     is_stale,
-    resume,
     steps,
 )
 

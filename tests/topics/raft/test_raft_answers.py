@@ -3,7 +3,6 @@
 import pytest
 from questions import right_option
 
-from locks_and_quorums.compat.simulations import raft_consensus
 from locks_and_quorums.topics.raft import (
     simulation_election,
     simulation_replication,
@@ -50,8 +49,13 @@ def test_either_server_with_the_committed_entries_can_win(name, wins):
 
 
 def test_the_failover_keeps_both_writes_on_every_server():
-    start = Cluster.new(3, lambda server: raft_consensus.TIMEOUTS_MS[server.name])
-    *_, end = states(model(start), raft_consensus.NORMAL_CASE + raft_consensus.FAILOVER)
+    def write(cluster, leader, command):
+        sent = cluster.send(Packet("Ann", leader, ClientRequest(command))).settle()
+        return sent.expire(leader).settle()  # a heartbeat carries the commit index
+
+    cluster = write(Cluster.new(3, lambda _: 200).expire("n1").settle(), "n1", "x=1")
+    cluster = write(cluster.crash("n1").expire("n2").settle(), "n2", "x=2")
+    end = cluster.restart("n1").expire("n2").settle().expire("n2").settle()
 
     assert leaders(end) == [("n2", 2)]
     assert end.acknowledged == ("x=1", "x=2")
@@ -110,14 +114,3 @@ def test_log_repair_removes_only_the_unacknowledged_write():
     assert leaders(end) == [("n2", 3)]
     assert start.servers["n1"].log[-1].command not in end.acknowledged
     assert tuple(entry.command for entry in end.servers["n1"].log) == end.acknowledged
-
-
-@pytest.mark.slow
-def test_after_a_denied_vote_the_fix_suggests_the_server_that_can_win():
-    game = raft_consensus.opener().stages[-1].stage.model
-    _, denied, _, elected = game.replay(
-        ["timeout-n3", "vote-n3-n1", "timeout-n2", "vote-n2-n1"]
-    )
-
-    assert "n2 time out" in denied.narration
-    assert "write to n2" in elected.narration

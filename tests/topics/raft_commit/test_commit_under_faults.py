@@ -10,13 +10,11 @@ import random
 from itertools import permutations
 
 import pytest
+import whole_elections
 from hypothesis import Phase, given, settings
 from hypothesis import strategies as st
+from whole_elections import end_of
 
-from locks_and_quorums.compat.simulations import overwritten_write
-from locks_and_quorums.compat.simulations.overwritten_write import (
-    end_of,
-)
 from locks_and_quorums.grading import open_task
 from locks_and_quorums.simulator import search
 
@@ -249,17 +247,17 @@ def survives_four_terms(rule):
         newest = max(server.term for server in cluster.servers)
         for one, other in permutations(range(3), 2):
             if newest < 4:
-                yield "elect", overwritten_write.elect(cluster, one, other)
-            yield "append", overwritten_write.copy(cluster, one, other, rule)
+                yield "elect", whole_elections.elect(cluster, one, other)
+            yield "append", whole_elections.copy(cluster, one, other, rule)
         for one, server in enumerate(cluster.servers):
             if len(server.log) < 2:
-                yield "write", overwritten_write.write(cluster, one, len(server.log))
+                yield "write", whole_elections.write(cluster, one, len(server.log))
 
     def complete(cluster):
         newest = max(cluster.servers, key=lambda server: (server.term, server.leads))
         return not newest.leads or set(cluster.committed) <= set(newest.log)
 
-    empty = overwritten_write.Cluster((overwritten_write.Server(0),) * 3)
+    empty = whole_elections.Cluster((whole_elections.Server(0),) * 3)
     return search(empty, moves, complete).ok
 
 
@@ -270,4 +268,4 @@ def test_a_term_that_follows_the_entrys_is_as_good_as_its_own():
         return both if both[-1][0] >= leader.term - 1 else ()
 
     assert survives_four_terms(next_term)
-    assert survives_four_terms(overwritten_write.any_term) is False
+    assert survives_four_terms(whole_elections.any_term) is False

@@ -1,27 +1,26 @@
 """The right answers of the chapter on Raft's log, worked out by real elections."""
 
+from dataclasses import replace
+
 from questions import right_option
 
-from locks_and_quorums.compat.simulations.elected_leader import Elected, leaders
-from locks_and_quorums.simulator import World
+from locks_and_quorums.topics.raft.protocol import ClientRequest, Packet
+from locks_and_quorums.topics.raft.protocol_cluster import Cluster
 
 
-def can_lead(candidate, logs):
-    """Say whether a server can be elected, by the terms in all logs."""
-    world = World(seed=1)
-    world.add(*(Elected(name, tuple(logs)) for name in logs))
-    for name, terms in logs.items():
-        world.nodes[name].log = tuple((term, "x") for term in terms)
-        world.nodes[name].term = 8
-    world.nodes[candidate].stand()
-    world.run()
-    return world.nodes[candidate] in leaders(world)
+def n2_can_lead(*lost_disks):
+    """Commit an entry on n1 and n3, replace some disks, and let n2 stand."""
+    empty = Cluster.new(3, lambda _: 200)
+    cluster = empty.expire("n1").settle()
+    cluster = cluster.send(Packet("Ann", "n1", ClientRequest("x"))).settle("n2")
+    assert cluster.acknowledged == ("x",)
+    blank = {name: empty.servers[name] for name in lost_disks}
+    cluster = replace(cluster, servers={**cluster.servers, **blank})
+    return cluster.expire("n2").settle().servers["n2"].role == "leader"
 
 
 def test_d1a_one_lost_disk_is_enough():
-    logs = {"n1": [1], "n2": [], "n3": [1]}
-
-    assert not can_lead("n2", logs)
-    assert can_lead("n2", {**logs, "n1": []})
-    assert can_lead("n2", {**logs, "n3": []})
+    assert not n2_can_lead()
+    assert n2_can_lead("n1")
+    assert n2_can_lead("n3")
     assert right_option("D1a") == "one"

@@ -5,14 +5,15 @@ shows anything older, on whichever device; and the follower does answer some rea
 """
 
 import random
-from collections import namedtuple
 from types import SimpleNamespace
 
 import pytest
 from hypothesis import Phase, given, settings
 from hypothesis import strategies as st
+from unreliable_network import run_unreliably, within
 
-from locks_and_quorums.simulator import Crash, Cut, Node, World, call, sleep
+from locks_and_quorums import network
+from locks_and_quorums.network import Crash, Cut, now, sleep
 from locks_and_quorums.topics.read_your_writes.protocol import (
     route_by_position,
     route_by_time,
@@ -24,22 +25,22 @@ SECOND = 1_000_000
 TIMEOUT = 10 * SECOND
 
 
-Response = namedtuple("Response", "position")
-
-
-class Server(Node):
+class Server(network.Server):
     """A leader or a follower, reduced to its position in the log."""
 
-    position = 1
+    def __init__(self, follower=None):
+        self.position, self.follower = 1, follower
 
-    def on_message(self, request, message):
-        if request.source == "leader":
-            self.position = max(self.position, message)
-            return
-        if message != "read":
-            self.position += 1
-            self.send("follower", self.position)
-        self.reply(request, Response(self.position))
+    async def read(self):
+        return self.position
+
+    async def write(self):
+        self.position += 1
+        network.send(self.follower.replicate(self.position))
+        return self.position
+
+    async def replicate(self, position):
+        self.position = max(self.position, position)
 
 
 class Positions:
@@ -86,15 +87,50 @@ SCHEDULE = st.builds(
 )
 
 
-def world_of(schedule):
-    """Return the two servers of the chapter, under a schedule of faults."""
+class Devices:
+    """Ann's phone and laptop, and what they carry and read."""
+
+    def __init__(self, carried):
+        self.follower = Server()
+        self.leader, self.carried = Server(self.follower), carried
+        self.heard = [0]  # the positions that she was told of
+        self.reads = []  # (the newest of them as it began, its own, who answered)
+
+    async def write(self, name):
+        """Write, and carry the position if there is an answer."""
+        if position := await within(TIMEOUT, self.leader.write()):
+            self.heard.append(position)
+            self.carried.told(name, position, now())
+
+    async def read(self, name):
+        """Read from the follower, and from the leader if that one is not enough."""
+        newest = max(self.heard)
+        position = await within(TIMEOUT, self.follower.read())
+        if position and self.carried.may_answer(name, position, now()):
+            self.reads.append((newest, position, "follower"))
+        elif position := await within(TIMEOUT, self.leader.read()):
+            self.reads.append((newest, position, "leader"))
+
+    async def use(self, name, seed):
+        """Write and read eight times, with pauses."""
+        chance = random.Random(f"{seed} {name}")
+        for _ in range(8):
+            await sleep(chance.randint(0, 4) * SECOND)
+            await (self.write(name) if chance.random() < 0.5 else self.read(name))
+
+
+def run(schedule, kind):
+    """Let phone and laptop write and read; return the reads."""
     (crash, down), (cut, lasts) = schedule.crash, schedule.cut
 
-    def latency(stream, source, destination, message):
+    def latency(rng, source, destination):
         is_copy = (source, destination) == ("leader", "follower")
-        return stream.randint(1_000, (schedule.lag if is_copy else 4) * SECOND + 1_000)
+        return rng.randint(1_000, (schedule.lag if is_copy else 4) * SECOND + 1_000)
 
-    world = World(
+    devices = Devices(kind())
+    run_unreliably(
+        {"leader": devices.leader, "follower": devices.follower}
+        | {name: devices.use(name, schedule.seed) for name in ("phone", "laptop")},
         seed=schedule.seed,
         latency=latency,
         loss=schedule.loss,
@@ -103,51 +139,6 @@ def world_of(schedule):
             Cut("leader", ["follower"], at=cut * SECOND, until=(cut + lasts) * SECOND),
         ],
     )
-    world.add(Server("leader"), Server("follower"))
-    return world
-
-
-class Devices:
-    """Ann's phone and laptop, and what they carry and read."""
-
-    def __init__(self, world, carried):
-        self.world, self.carried = world, carried
-        self.heard = [0]  # the positions that she was told of
-        self.reads = []  # (the newest of them as it began, its own, who answered)
-
-    def write(self, name, text):
-        """Write, and carry the position if there is an answer."""
-        told = yield call("leader", text, timeout=TIMEOUT)
-        if told:
-            self.heard.append(told.position)
-            self.carried.told(name, told.position, self.world.now)
-
-    def read(self, name):
-        """Read from the follower, and from the leader if that one is not enough."""
-        newest = max(self.heard)
-        told = yield call("follower", "read", timeout=TIMEOUT)
-        if told and self.carried.may_answer(name, told.position, self.world.now):
-            self.reads.append((newest, told.position, "follower"))
-        elif told := (yield call("leader", "read", timeout=TIMEOUT)):
-            self.reads.append((newest, told.position, "leader"))
-
-    def use(self, name, seed):
-        """Write and read eight times, with pauses."""
-        chance = random.Random(f"{seed} {name}")
-        for number in range(8):
-            yield sleep(chance.randint(0, 4) * SECOND)
-            writes = chance.random() < 0.5
-            text = f"{name} {number}"
-            yield from self.write(name, text) if writes else self.read(name)
-
-
-def run(schedule, kind):
-    """Let phone and laptop write and read; return the reads."""
-    world = world_of(schedule)
-    devices = Devices(world, kind())
-    for name in ("phone", "laptop"):
-        world.start(name, devices.use, name, schedule.seed)
-    world.run()
     return devices.reads
 
 

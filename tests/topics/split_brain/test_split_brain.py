@@ -3,6 +3,7 @@
 from dataclasses import replace
 
 import pytest
+from pre_vote_model import Run
 
 from locks_and_quorums.simulator import search
 from locks_and_quorums.topics.raft import protocol_coarse as raft_coarse
@@ -13,7 +14,6 @@ from locks_and_quorums.topics.split_brain.protocol import (
     start,
     steps,
 )
-from locks_and_quorums.topics.split_brain.protocol_pre_vote import Run
 
 FAILOVER = ("partition", "timeout", "vote", "book-Bob")
 

@@ -136,17 +136,6 @@ def test_other_forms_of_a_term_are_listed_where_no_reader_sees_them(html):
     assert "A lock that ends by itself" in glossary.text
 
 
-def test_names_below_the_first_opener_have_their_colour(page):
-    opener = page.select_one("figure[data-play]")
-    marked = page.select(".ch-actor")
-    names = [(mark.text, mark["class"][1]) for mark in marked]
-
-    assert set(names) == {("Ann", "ch-actor-0"), ("Bob", "ch-actor-1")}
-    assert len(names) == 5  # Ann's, Ann and Bob; in the table; in the fold
-    assert all(mark in opener.find_all_next() for mark in marked)
-    assert page.select(":is(a, code, figure, h3) .ch-actor") == []
-
-
 def test_a_pandas_table_has_one_head_row_and_says_what_heads_what(page):
     table = page.select_one("table.dataframe")
     heads = table.thead.select("tr > *")

@@ -70,7 +70,7 @@ def test_a_page_asks_for_its_script_by_content(site):
 def test_the_files_are_named_by_what_they_are_made_of(site, monkeypatch, tmp_path):
     (folder,) = (site / "_static" / "run").iterdir()
     assert folder.name == bundle.name_of_build()
-    monkeypatch.setattr(bundle, "course", lambda: {"minicluster/__init__.py": ""})
+    monkeypatch.setattr(bundle, "course", lambda: {"locks_and_quorums/__init__.py": ""})
 
     assert folder.name != bundle.name_of_build()
 

@@ -1,10 +1,8 @@
 """A model's version changes with any of its cells, and stays with its edit."""
 
-import json
-
 import pytest
-from building import ROOT
 from live_ports import run_script
+from releases.records import read_code
 
 from locks_and_quorums.layout import PACKAGE
 from locks_and_quorums.website.runpage.models import (
@@ -19,15 +17,11 @@ NEW = OLD | {"mine": "new", "model": "abc"}
 
 
 def test_only_a_model_that_is_as_released_has_the_releases_version():
-    record = json.loads(
-        (ROOT / f"tests/compat/releases/{UNVERSIONED}.json").read_bytes()
-    )
     for page, expected in released_fingerprints().items():
         if page == "template-chapter":  # which a release doesn't record
             continue
-        cells = record["notebooks"][page]
-        runs = [cells[at : at + size] for at in range(len(cells)) for size in (2, 3)]
-        model = next(run for run in runs if fingerprint(run) == expected)
+        model = read_code("models")[page][UNVERSIONED]
+        assert fingerprint(model) == expected
         changed = [
             [*model[:at], f"{cell}\nx = 1", *model[at + 1 :]]
             for at, cell in enumerate(model)

@@ -1,5 +1,0 @@
-"""The released name of `locks_and_quorums.browser`."""
-
-from locks_and_quorums.compat.aliases import stand_in
-
-stand_in(__name__, "live")

@@ -1,1 +1,0 @@
-"""What only released programs use. See docs/maintaining/compatibility.md."""

@@ -1,1 +1,0 @@
-"""Stands for `explorable.systems`, whose modules are now in their topics."""

@@ -1,1 +1,0 @@
-"""Stands for `minicluster.protocols`, and holds those that no chapter uses now."""

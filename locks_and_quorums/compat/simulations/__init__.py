@@ -1,1 +1,0 @@
-"""Simulations that no chapter shows any more."""

@@ -1,0 +1,1 @@
+"""The model of PostgreSQL: its SQL, rows and locks, and a client like asyncpg's."""

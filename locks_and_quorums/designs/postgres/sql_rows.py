@@ -1,0 +1,285 @@
+"""Run one statement on versioned rows, as PostgreSQL's READ COMMITTED does.
+
+A statement picks its rows from a snapshot, then locks them one by one. If a row has
+changed by then, it goes on with the newest version, and checks WHERE again.
+"""
+
+from collections.abc import Iterable
+from itertools import groupby
+from typing import Any, NamedTuple
+from uuid import UUID
+
+from .. import errors
+from ..values import Record
+from .sql_statements import Statement
+from .sql_syntax import AGGREGATES
+from .sql_tables import BITS, Expression, Unique, convert
+from .sql_values import LEAVES, Scope, Times, contains, evaluate
+
+Values = tuple[Any, ...]
+Key = tuple[str, str, int]  # the table, the row's first values, and a tiebreaker
+Serials = dict[tuple[str, str], int]
+UUIDS = "", ""  # counts the generated UUIDs, among the serials
+SCRAMBLE = 0x9E3779B97F4A7C15F39CC0605CEDC835
+
+
+class Row(NamedTuple):
+    """A committed version, and the version of the transaction that holds the lock."""
+
+    committed: Values | None
+    owner: int | None = None
+    written: Values | None = None
+    dirty: bool = False
+
+    def seen_by(self, connection: int) -> Values | None:
+        """Return the version that a new statement on this connection reads."""
+        return (
+            self.written if self.dirty and self.owner == connection else self.committed
+        )
+
+
+class Item(NamedTuple):
+    """A row as the snapshot showed it, or a new row, which has no key yet."""
+
+    key: Key | None
+    values: Values
+    checked: bool = False  # ON CONFLICT has looked for a conflict, and found none
+
+
+class Wait(Exception):
+    """The statement needs a row or an advisory lock that `owner` holds."""
+
+    def __init__(self, owner: int) -> None:
+        self.owner = owner
+
+
+def _drawn(value: Expression, column: tuple[str, str], serials: Serials) -> Expression:
+    """Replace each serial and generated UUID in an expression with the next one."""
+    if value[0] in LEAVES:
+        return value
+    if value[0] not in ("nextval", "gen_random_uuid"):
+        return value[0], *(_drawn(part, column, serials) for part in value[1:])
+    counter = column if value[0] == "nextval" else UUIDS
+    count = serials[counter] = serials.get(counter, 0) + 1
+    if counter == UUIDS:
+        return "value", UUID(int=count * SCRAMBLE % 2**128, version=4)
+    return "value", count
+
+
+class Execution:
+    """One statement's work on `rows`, which it changes in place."""
+
+    def __init__(
+        self, statement: Statement, rows: dict[Key, Row], connection: int, times: Times
+    ) -> None:
+        self.statement, self.table, self.times = statement, statement.table, times
+        self.rows, self.connection = rows, connection
+        self.written: tuple[Key, ...] = ()  # by an upsert
+        self.limit = evaluate(statement.limit, Scope(times))
+        if self.limit is not None and self.limit < 0:
+            raise errors.Rejected("LIMIT must not be negative.")
+
+    def _scope(self, values: Values, excluded: Values = ()) -> Scope:
+        names = self.table.types
+        row, other = (dict(zip(names, v, strict=False)) for v in (values, excluded))
+        return Scope(self.times, row, other)
+
+    def _matches(self, values: Values | None, excluded: Values = ()) -> bool:
+        if values is None:
+            return False
+        return bool(evaluate(self.statement.where, self._scope(values, excluded)))
+
+    def _visible(self, key: Key) -> Any:
+        return self.rows[key].seen_by(self.connection) if key in self.rows else None
+
+    def snapshot(self) -> list[tuple[Item, ...]]:
+        """Return the rows that match now, in groups that ORDER BY can't tell apart."""
+        keys = [key for key in self.rows if key[0] == self.table.name]
+        items = [Item(key, self._visible(key)) for key in keys]
+        items = [item for item in items if self._matches(item.values)]
+        order, ranks = self.statement.order, {}
+        for item in items:
+            values = [evaluate(each, self._scope(item.values)) for each, _ in order]
+            ranks[item] = [(value is None, value) for value in values]
+        for at, (_, descending) in reversed(list(enumerate(order))):
+            column = {item: rank[at] for item, rank in ranks.items()}
+            items.sort(key=column.__getitem__, reverse=descending)
+        return [tuple(group) for _, group in groupby(items, ranks.__getitem__)]
+
+    def read(self, position: int) -> list[list[Record]]:
+        """Run a SELECT that takes no locks, and return its rows in such groups."""
+        groups = [[self._scope(x.values) for x in group] for group in self.snapshot()]
+        if not self.table.name:
+            groups = [[Scope(self.times, position=position)] * self._matches(())]
+        if any(contains(value, AGGREGATES) for _, value in self.statement.output):
+            rows = [scope.row for group in groups for scope in group]
+            groups = [[Scope(self.times, group=rows, position=position)]]
+        return [[*map(self._record, group)] for group in groups]
+
+    def _record(self, scope: Scope) -> Record:
+        output = self.statement.output
+        values = tuple(evaluate(value, scope) for _, value in output)
+        return Record(tuple(name for name, _ in output), values)
+
+    def new_row(self, number: int, serials: Serials) -> Item:
+        """Return one of an INSERT's rows. A serial is used up even if it fails."""
+        row = [
+            _drawn(value, (self.table.name, name), serials)
+            for name, value in self.statement.rows[number]
+        ]
+        return Item(None, tuple(evaluate(value, Scope(self.times)) for value in row))
+
+    def process(self, item: Item) -> Record | Item | None:
+        """Handle one row, and return its output, what is left to do, or None.
+
+        This can be repeated after a Wait.
+        """
+        found = self._change(item.key, item) if item.key else self._insert(item)
+        if found is None or isinstance(found, Item):
+            return found
+        return self._record(self._scope(found))
+
+    def _holder(self, key: Key) -> int | None:
+        owner = self.rows[key].owner
+        return None if owner == self.connection else owner
+
+    def _lock(self, key: Key) -> None:
+        if (holder := self._holder(key)) is not None:
+            if self.statement.lock == "nowait":
+                raise errors.LockNotAvailableError(
+                    f'could not obtain lock on row in relation "{self.table.name}"'
+                )
+            raise Wait(holder)
+        self.rows[key] = self.rows[key]._replace(owner=self.connection)
+
+    def _change(self, key: Key, item: Item) -> Values | None:
+        values: Values | None = self._visible(key)
+        verb, lock = self.statement.verb, self.statement.lock
+        if values is None or (lock == "skip locked" and self._holder(key) is not None):
+            return None
+        if values == item.values:  # so nothing is evaluated again, even after a wait
+            self.times = self.times._replace(clock=self.times.statement)
+        if verb == "update" and not lock and self._matches(values):
+            self._assigned(values)  # constraints are checked before any wait
+        self._lock(key)  # and kept even if the row no longer matches
+        if not self._matches(values):
+            return None
+        if verb == "update":
+            return self._write(key, self._assigned(values))
+        if verb == "delete":
+            self._write(key, None)
+        return values
+
+    def _assigned(self, values: Values, excluded: Values = ()) -> Values:
+        scope = self._scope(values, excluded)
+        new = {
+            name: evaluate(value, scope) for name, value in self.statement.assignments
+        }
+        return self._checked(tuple((scope.row | new).values()))
+
+    def plan(self) -> None:
+        """Fail on a constant that doesn't fit, before any row or serial is touched."""
+        for pairs in (self.statement.assignments, *self.statement.rows):
+            for name, value in pairs:
+                if value[0] == "value":
+                    self._fitted(name, value[1])
+
+    def _fitted(self, name: str, value: Any) -> Any:
+        if self.table.types[name] in BITS:
+            return convert(value, self.table.types[name])
+        if not value or (length := self.table.lengths.get(name)) is None:
+            return value
+        if len(value.rstrip(" ")) > length:
+            message = f"value too long for type character varying({length})"
+            raise errors.StringDataRightTruncationError(message)
+        return value[:length]
+
+    def _checked(self, values: Values) -> Values:
+        scope, table = self._scope(values), self.table
+        for name, value in scope.row.items():
+            scope.row[name] = self._fitted(name, value)
+        for name in table.required:
+            if scope.row[name] is None:
+                raise errors.NotNullViolationError(
+                    f'null value in column "{name}" of relation "{table.name}" '
+                    "violates not-null constraint"
+                )
+        for name, check in sorted(table.checks.items()):
+            if evaluate(check, scope) is False:
+                raise errors.CheckViolationError(
+                    f'new row for relation "{table.name}" '
+                    f'violates check constraint "{name}"'
+                )
+        return tuple(scope.row.values())
+
+    def _write(self, key: Key, values: Values | None) -> Values | None:
+        if values is not None:
+            self._require_unique(values, self.table.keys, key)
+        committed = self.rows[key].committed if key in self.rows else None
+        self.rows[key] = Row(committed, self.connection, values, True)
+        if self.statement.on_conflict == "update":
+            self.written += (key,)
+        return values
+
+    def _insert(self, item: Item) -> Values | Item | None:
+        values, arbiters = self._checked(item.values), self.statement.arbiters
+        others = [unique for unique in self.table.keys if unique not in arbiters]
+        if item.checked:  # a row that has appeared since then violates these first
+            self._require_unique(values, others, None)
+        conflicts = (self._conflict(values, unique, None) for unique in arbiters)
+        key = next(filter(None, conflicts), None)
+        if key is None:
+            if arbiters and others and not item.checked:
+                return item._replace(checked=True)
+            key = self.table.name, repr(values), 0
+            while key in self.rows:
+                key = *key[:2], key[2] + 1
+            return self._write(key, values)
+        if self.statement.on_conflict == "nothing":
+            return None
+        if key in self.written:
+            raise errors.CardinalityViolationError(
+                "ON CONFLICT DO UPDATE command cannot affect row a second time"
+            )
+        self._lock(key)
+        if not self._matches(self._visible(key), values):
+            return None
+        return self._write(key, self._assigned(self._visible(key), values))
+
+    def _require_unique(
+        self, values: Values, keys: Iterable[Unique], own: Key | None
+    ) -> None:
+        for unique in keys:
+            if self._conflict(values, unique, own):
+                entry = ", ".join(map(str, self._entry(values, unique) or ()))
+                raise errors.UniqueViolationError(
+                    f'duplicate key value violates unique constraint "{unique.name}"'
+                    f"{errors.DETAIL}Key ({', '.join(unique.columns)})=({entry}) "
+                    "already exists."
+                )
+
+    def _conflict(self, values: Values, unique: Unique, own: Key | None) -> Key | None:
+        """Find a row with the same unique key, waiting for one that isn't settled."""
+        if (entry := self._entry(values, unique)) is None:
+            return None
+        for key, row in self.rows.items():
+            if key == own or key[0] != self.table.name:
+                continue
+            holder = self._holder(key) if row.dirty else None
+            versions = row.committed, row.written
+            if holder is not None and any(
+                self._entry(version, unique) == entry for version in versions
+            ):
+                raise Wait(holder)
+            if self._entry(row.seen_by(self.connection), unique) == entry:
+                return key
+        return None
+
+    def _entry(self, values: Values | None, unique: Unique) -> list[Any] | None:
+        """Return a row's entry in a unique index, unless it can't conflict there."""
+        if values is None:
+            return None
+        row = dict(zip(self.table.types, values, strict=True))
+        entry = [row[name] for name in unique.columns]
+        covered = None not in entry and evaluate(unique.where, Scope(row=row))
+        return entry if covered else None

@@ -1,1 +1,0 @@
-"""Every state of a race, a world or plain steps, as plain data to be drawn."""

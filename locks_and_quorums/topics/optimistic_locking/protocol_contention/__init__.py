@@ -1,7 +1,0 @@
-"""The import name of a retired protocol. As a package, it isn't listed on the site."""
-
-import sys
-from importlib import import_module
-
-MOVED_TO = "locks_and_quorums.compat.protocols.optimistic_contention"
-sys.modules[__name__] = import_module(MOVED_TO)
