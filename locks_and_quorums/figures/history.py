@@ -17,7 +17,7 @@ from .scenes.text import wrap
 
 MAX_DRAWN = 40  # operations
 LABEL_WIDTH = 200
-ROW = 12  # calls and returns in one row of a diagram, beyond which labels collide
+ROW = 14  # calls and returns in one row of a diagram, beyond which labels collide
 
 
 class HistoryDiagram(Drawing):
@@ -32,6 +32,9 @@ class HistoryDiagram(Drawing):
     ) -> None:
         super().__init__([], 0, caption)
         self.rows, self.steps, self.verdict = rows, steps, verdict
+
+    def __str__(self) -> str:
+        return "\n".join([self.caption, *self.steps])
 
     def _repr_html_(self) -> str:
         if not self.steps:
@@ -101,6 +104,10 @@ def _intervals(
     return intervals
 
 
+def _lane_order(bar: Interval) -> str:
+    return bar.lane.zfill(30) if bar.lane.isdigit() else bar.lane
+
+
 def _part_between(bar: Interval, start: float, end: float) -> Interval:
     has_point = bar.point is not None and start <= bar.point < end
     return replace(
@@ -160,7 +167,7 @@ def history_diagram(
         for each in [*order, *(each for each in shown if each not in numbers)]
     ]
     # Lanes are sorted by name, so that editing a time doesn't swap them.
-    intervals = sorted(_intervals(shown, numbers, bad), key=lambda each: each.lane)
+    intervals = sorted(_intervals(shown, numbers, bad), key=_lane_order)
     rows = _rows(intervals)
     if len(rows) > 1:
         caption += " Each timeline continues the one above it."

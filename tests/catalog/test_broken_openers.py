@@ -22,7 +22,7 @@ def mine(monkeypatch, tmp_path):
     """An author's file in book/openers/, which its name identifies."""
     (tmp_path / "book/openers").mkdir(parents=True)
     monkeypatch.setattr("locks_and_quorums.discovery.BOOK", tmp_path / "book")
-    monkeypatch.syspath_prepend(tmp_path / "book")
+    monkeypatch.setattr(sys, "path", sys.path[:])
     yield tmp_path / "book/openers/my_lag.py"
     for name in "openers.my_lag", "openers":
         sys.modules.pop(name, None)

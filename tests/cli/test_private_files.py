@@ -128,7 +128,7 @@ def test_the_pages_python_has_nothing_private_and_an_authors_exercise(fork, tmp_
     for name, text in texts.items():
         (tmp_path / name).parent.mkdir(parents=True, exist_ok=True)
         (tmp_path / name).write_text(text, "utf-8")
-    python(tmp_path, "-S", "-c", "import sys; sys.path.append('book')" + GRADE)
+    python(tmp_path, "-S", "-c", GRADE)
 
 
 def test_what_is_left_out_is_named(fork):

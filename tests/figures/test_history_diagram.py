@@ -90,8 +90,18 @@ def test_forty_operations_are_all_labeled_on_several_timelines():
     diagram = judge_history("\n".join([*appends, f"d: get(k) -> '{swapped}' [98, 99]"]))
 
     drawn = {each.strip("…") for each in labels(diagram) if "(" in each}
-    assert (len(drawn), len(diagram.steps), len(diagram.rows)) == (40, 40, 7)
+    assert (len(drawn), len(diagram.steps), len(diagram.rows)) == (40, 40, 6)
     assert diagram._repr_html_().count("sim-action") == 39  # each point is drawn once
+
+
+def test_numbered_clients_are_in_order_and_printing_lists_the_operations():
+    diagram = history_diagram("21: write(1) [0, 5]\n6: read() -> 1 [1, 9]")
+
+    assert [each for each in labels(diagram) if each.isdigit()] == ["6", "21"]
+    assert str(diagram).splitlines()[1:] == [
+        "21: write(1) [0, 5]",
+        "6: read() → 1 [1, 9]",
+    ]
 
 
 def test_long_values_fit_and_markup_stays_text():

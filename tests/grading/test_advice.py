@@ -86,7 +86,7 @@ def test_a_quorum_read_may_await_call_only_if_it_is_its_own(helper):
     judged = judge("finish-the-read", f"{helper}\n{code}")
 
     assert judged.ok == bool(helper)
-    assert ("`call`" in judged.text) != bool(helper)
+    assert ("'call' is not defined" in judged.text) != bool(helper)
 
 
 def test_a_wrong_read_is_not_told_to_delete_its_own_call():

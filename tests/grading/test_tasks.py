@@ -9,8 +9,8 @@ import json
 import pytest
 from verdicts import judged, reported
 
+from locks_and_quorums.designs.lost_calls import BUILT_IN_ERRORS
 from locks_and_quorums.designs.reconnecting import NEW_CONNECTION
-from locks_and_quorums.designs.system import BUILT_IN_ERRORS
 from locks_and_quorums.grading import lint, open_task
 from locks_and_quorums.grading.answer import AnswerError
 from locks_and_quorums.grading.progress import LONG_LOOP

@@ -27,7 +27,7 @@ touch "$3/node_modules/tiny/package.json"
 @pytest.mark.parametrize("name", FOLDERS)
 def test_the_next_make_finishes_the_job(tmp_path, name, stop):
     folder, programs = tmp_path / "tools" / name, tmp_path / ".venv/bin"
-    for each in folder, programs:
+    for each in folder, programs, tmp_path / "locks_and_quorums/website":
         each.mkdir(parents=True)
     (folder / "package-lock.json").touch()
     for file in "Makefile", "tools/setup.sh", "locks_and_quorums/website/node.py":

@@ -5,7 +5,7 @@ import pytest
 from building import ROOT
 from checks.rules import third_form
 
-from locks_and_quorums.website.chapters.reading_time import minutes_of
+from locks_and_quorums.website.chapters.reading_time import times_of
 
 
 @pytest.fixture
@@ -43,14 +43,14 @@ def test_the_rule_finds_the_fault(template, rule, damage):
 
 
 def test_a_page_can_add_minutes_for_a_tool(template):
-    before = minutes_of(template)
+    before = sum(times_of(template))
     template.metadata["course"]["extra_minutes"] = 20
-    assert minutes_of(template) == before + 20
+    assert sum(times_of(template)) == before + 20
 
 
 @pytest.mark.parametrize(("kind", "minutes"), [("walkthrough", 1), ("challenge", 3)])
 def test_a_lone_walkthrough_is_timed_by_its_steps(template, kind, minutes):
-    before = minutes_of(template)
+    before = sum(times_of(template))
     data = {
         "text/plain": "Simulation: six-steps (7 states)",
         "text/html": f'{{"stages":[{{"kind":"{kind}"}}]}}',
@@ -62,15 +62,15 @@ def test_a_lone_walkthrough_is_timed_by_its_steps(template, kind, minutes):
     )
     template.cells.insert(2, cell)
 
-    assert minutes_of(template) == before + minutes
+    assert sum(times_of(template)) == before + minutes
 
 
 def test_a_tag_takes_a_section_out_of_the_reading_time(template):
-    before = minutes_of(template)
+    before = sum(times_of(template))
     template.cells.append(
         nbformat.v4.new_markdown_cell("## Extra\n\n" + "word " * 1599)
     )
-    assert minutes_of(template) == before + 10
+    assert sum(times_of(template)) == before + 10
 
     template.cells[-1].metadata.tags = ["further"]
-    assert minutes_of(template) == before
+    assert sum(times_of(template)) == before

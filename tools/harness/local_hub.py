@@ -76,7 +76,7 @@ def install(scratch: Path) -> Path:
         subprocess.run([*into, *packages], cwd=ROOT, check=True)
     if not (prefix / "node_modules").exists():
         guide = (ROOT / "docs/teaching.md").read_text("utf-8")
-        (npm,) = re.findall(r"/opt/course/bin/python tools/node\.py npm .*", guide)
+        (npm,) = re.findall(r"/opt/course/bin/python -m \S+ npm .*", guide)
         command = [word.replace("/opt/course", str(prefix)) for word in npm.split()]
         subprocess.run(command, cwd=ROOT, check=True)
     return prefix / "bin"

@@ -3,6 +3,8 @@
 import json
 from html import escape
 
+from locks_and_quorums.retired import EXERCISES
+
 from ..text import inline
 
 
@@ -26,7 +28,12 @@ def draw(course, letter, places):
 def draw_saved_code(course, letter, places):
     """Return the element in which the script lists the reader's code, by page."""
     pages = escape(json.dumps(places.pages(), ensure_ascii=False))
-    return f'<section data-saved-code="{pages}" hidden></section>'
+    return (
+        '<p id="retired" class="sw-notice">That exercise or simulation is retired. If '
+        "you saved code for it in this browser, it’s listed below, and it’s in your "
+        f'exported file.</p><section data-saved-code="{pages}" '
+        f'data-retired-exercises="{" ".join(EXERCISES)}" hidden></section>'
+    )
 
 
 def _retired_table(questions):

@@ -67,6 +67,9 @@ def new_policy(answer: Answer) -> Policy:
     """Rerun the solution to reset its globals, and fill in any method it omits."""
     policy = Answer(answer.source, answer.asks)()
     target = policy if hasattr(policy, "__dict__") else type(policy)
+    if not any(hasattr(policy, hook) for hook in HOOKS):
+        names = ", ".join(f"`{hook}`" for hook in HOOKS)
+        raise AnswerError(f"`Repair` has none of the methods that are called: {names}.")
     adapter = Policy()
     for hook in HOOKS:
         if not hasattr(policy, hook):

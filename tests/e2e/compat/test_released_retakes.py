@@ -101,14 +101,13 @@ def test_a_shared_edit_shows_its_code(page, server):
 
 
 @pytest.mark.parametrize("source", ["storage", "link"])
-def test_an_edit_of_a_model_in_one_cell_runs_as_a_whole_program(page, server, source):
-    """These models have since been split into cells, and rewritten."""
+def test_an_edit_of_a_model_in_one_cell_opens_whole(page, server, source):
+    """These models have since been split into cells, and their simulator is gone."""
     if source == "storage":
         page.goto(f"{server}/search.html")
         restore = "(entries) => { Object.assign(localStorage, entries); }"
         page.evaluate(restore, DUMP["localStorage"])
-    shown = ("Bob's write lands last", "Reader")
-    for edit, link, result in zip(done("code"), DUMP["links"], shown, strict=True):
+    for edit, link in zip(done("code"), DUMP["links"], strict=True):
         page.goto(f"{server}/{edit['page'] if source == 'storage' else link['link']}")
         cell = page.locator(f'[data-cell="{edit["cell"]}"]')
         if source == "storage":
@@ -118,5 +117,6 @@ def test_an_edit_of_a_model_in_one_cell_runs_as_a_whole_program(page, server, so
         expect(cell.locator(".run-notice")).to_have_count(0)  # the code is in the cell
         cell.locator(".run-go").click()
 
-        expect(cell.locator(".run-status")).to_contain_text("Done", timeout=60_000)
-        expect(cell.locator(".run-yours")).to_contain_text(result)
+        status = cell.locator(".run-status")
+        expect(status).to_contain_text("the model has changed", timeout=60_000)
+        assert link["code"] in page.evaluate("savedWork.allCode().map((c) => c.mine)")

@@ -163,17 +163,11 @@ def test_runs_and_guesses_are_saved_by_name(page, visit):
 
 
 @pytest.mark.parametrize("link", MOVE_LINKS, ids=lambda link: link["link"])
-def test_an_old_link_replays_its_run_or_says_why_not(page, server, rewritten, link):
+def test_an_old_link_says_why_it_has_no_run(page, server, link):
     page.goto(f"{server}/{link['link']}")
-    name = re.search("#(.*)=", link["link"])[1]
 
-    if rewritten:
-        notice = page.locator("[data-notice=link]", has_text="has changed")
-        expect(notice).to_be_in_viewport()
-    else:
-        moves = ".".join(names_of(link["pressed"]))
-        shared = page.locator(f'[data-play="{name}"] .xp-link a')
-        expect(shared).to_have_attribute("href", f"#{name}={moves}")
+    notice = page.locator("[data-notice=link]", has_text="can’t be replayed")
+    expect(notice).to_be_in_viewport()
 
 
 @pytest.mark.parametrize("index", range(4))

@@ -18,7 +18,6 @@ pytestmark = NEEDS_RUNNER
 SAVED = json.loads(
     (ROOT / "tests/compat/saved_work/storage-f022be3.json").read_text("utf-8")
 )
-MOVE_LINKS = [each for each in SAVED["links"] if "pressed" in each]
 OLD_PAGE = "book/does-redlock-survive-two-failures"
 SOLUTION = f"%%task which-lock\n{read_code('exercises')['which-lock']['solutions'][0]}"
 POSITION = [cell[-1] for cell in released_maps()["cells"][OLD_PAGE]].index("which-lock")
@@ -27,13 +26,6 @@ POSITION = [cell[-1] for cell in released_maps()["cells"][OLD_PAGE]].index("whic
 def restore(page, server, entries):
     page.goto(f"{server}/search.html")
     page.evaluate("(entries) => { Object.assign(localStorage, entries); }", entries)
-
-
-@pytest.mark.parametrize("link", MOVE_LINKS, ids=lambda link: link["link"])
-def test_an_old_link_says_that_its_moves_are_gone(page, server, link):
-    page.goto(f"{server}/{link['link']}")
-
-    expect(page.locator("[data-notice=link]")).to_contain_text("can’t be replayed")
 
 
 @pytest.mark.parametrize("name", ["never-existed", "constructor"])
@@ -57,7 +49,7 @@ def test_an_old_code_link_shows_its_code(page, server, path, cell):
 
 
 EDITS = {POSITION: {"book": "%%task which-lock", "mine": SOLUTION}}
-SOLVED = {"solved": True, "solution": SOLUTION, "at": 1}
+SOLVED = {"attempts": [{"at": 1, "passed": True}], "solution": SOLUTION}
 
 
 @pytest.mark.parametrize(
@@ -69,12 +61,24 @@ SOLVED = {"solved": True, "solution": SOLUTION, "at": 1}
     ids=["an edit", "a solution"],
 )
 def test_saved_code_is_on_the_progress_page_and_in_its_file(page, server, key, record):
+    page.set_viewport_size({"width": 360, "height": 740})
     restore(page, server, {key: json.dumps(record)})
     page.goto(f"{server}/book/archive/which-lock.html")
 
-    page.locator(".sw-code summary", has_text="which-lock").click()
+    entry = page.locator(".sw-code summary", has_text="which-lock")
+    expect(entry).to_be_in_viewport()
+    entry.click()
     expect(page.locator(".sw-code pre")).to_have_text(SOLUTION)
     assert json.dumps(SOLUTION) in exported(page)
+
+
+def test_a_damaged_record_hides_no_other_solution(page, server):
+    records = {"which-lock": SOLVED, "order-the-locks": {"attempts": 5}}
+    stored = {f"{PREFIX}exercise:{name}": json.dumps(r) for name, r in records.items()}
+    restore(page, server, stored)
+    page.goto(f"{server}/book/progress.html")
+
+    expect(page.locator(".sw-code pre")).to_have_text(SOLUTION)
 
 
 def test_retired_simulations_stay_in_the_exported_file(page, server):

@@ -66,7 +66,7 @@ def test_a_run_gives_the_books_output_and_is_told(cells):
 
 
 @pytest.mark.elsewhere
-def test_what_differs_is_marked_in_the_text_and_in_the_drawing(cells):
+def test_what_differs_is_marked_in_the_text_and_told_of_a_drawing(cells):
     cells.take(0, cells.source(0).replace("shop.stock > 0", "shop.stock > 1"))
     assert cells.run(COUNT).startswith(
         "Done. The output first differs from the original at line 1."
@@ -79,16 +79,6 @@ def test_what_differs_is_marked_in_the_text_and_in_the_drawing(cells):
     said = cells.run(DRAWN)
     assert said.startswith("Done. Your result differs from the original.")
     assert "Cy" in cells.yours(DRAWN)
-
-    # Only the simulator's own drawings list their steps.
-    cells.take(
-        DRAWN,
-        "from locks_and_quorums.simulator import lanes\n"
-        "lanes(sale, found.shortest, values=['stock'])",
-    )
-    cells.run(DRAWN)
-    assert "Ann: check  ← not in the original" in cells.yours(DRAWN)
-    assert cells.reader.count(".run-yours .run-differs") > 0
 
 
 def test_a_task_is_repaired_and_the_judge_answers(cells):

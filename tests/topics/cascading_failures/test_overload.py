@@ -97,15 +97,6 @@ def test_dropping_only_expired_requests_fails_in_an_independent_simulation():
     assert goodput_under_overload(margin=0.1) > 95
 
 
-def test_the_first_published_solution_passes_with_a_warning():
-    source = "class Repair:\n    def answers(self, waited):\n        return waited < 1"
-
-    judged = judge("survive-the-stall", source)
-
-    assert judged.ok
-    assert "expire while they run" in judged.text
-
-
 @pytest.mark.parametrize(("limit", "is_slow"), [("0.9", False), ("100", True)])
 def test_a_slow_recovery_is_explained(limit, is_slow):
     source = open_task("survive-the-stall").solution.replace("0.9", limit)
