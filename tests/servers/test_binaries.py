@@ -127,7 +127,7 @@ def test_a_program_that_is_none_is_told_too(monkeypatch, tmp_path):
 @pytest.mark.parametrize("server", ["etcd_member", "postgres_programs", "redis_server"])
 def test_the_servers_here_are_asked_for_their_version(server, monkeypatch, request):
     request.getfixturevalue(server.partition("_")[0] + "_program")
-    module = import_module(f"labs.{server}")
+    module = import_module(f"locks_and_quorums.servers.{server}")
     find = module.programs if server == "postgres_programs" else module.program
     monkeypatch.setattr(module, "OLDEST", (99,))
     with pytest.raises(MissingServer, match=r"99 or later is needed, and /.* is \d"):

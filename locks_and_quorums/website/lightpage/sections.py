@@ -36,6 +36,7 @@ UNSAID = ", ".join(
         "[data-reveal]",
         # the study tools' placeholders, and the progress page's lists of results
         ".st-app",
+        "#retired",
         "section:has(> .st-app):not(:has(> h1, > [data-progress-file]))",
         # what is no text
         ".sc-count",

@@ -83,7 +83,7 @@ def test_a_damaged_record_hides_no_other_solution(page, server):
 
 def test_retired_simulations_stay_in_the_exported_file(page, server):
     restore(page, server, SAVED["localStorage"])
-    page.goto(f"{server}/book/archive/two-buyers.html")
+    page.goto(f"{server}/book/archive/two-buyers.html#archive")
     page.evaluate("savedWork.ready")
 
     expect(page.locator("#retired")).to_be_in_viewport()
