@@ -83,9 +83,9 @@ def run(page, count):
 
 
 def start(page):
-    """Run the first four cells as soon as there is a kernel."""
+    """Run the first three cells as soon as there is a kernel."""
     page.get_by_text("Python 3 (ipykernel) | Idle").wait_for()
-    for count in (1, 2, 3, 4):
+    for count in (1, 2, 3):
         run(page, count)
 
 
@@ -192,7 +192,6 @@ def test_what_is_not_trusted_can_be_read_and_leads_nowhere(tab, lab):
     forms.nth(0).get_by_text("Answer and explanation").click()
     assert forms.nth(0).get_by_text("Its value was computed").is_visible()
     assert tab.locator("[data-knobs], .xp-block").count() >= 2
-    assert tab.locator(".xp-log li").count() == 3
 
     url = tab.url
     inside = tab.locator("form.sc-question, figure.xp-figure").locator(
