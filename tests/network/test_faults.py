@@ -52,7 +52,9 @@ def times(world, kind):
     ],
 )
 def test_a_cut_takes_what_leaves_or_arrives_meanwhile(cut, told):
-    assert tell("xy", cut)[0] == told
+    responses, lines, _ = tell("xy", cut)
+
+    assert (responses, lines) == (told, ["started", *filter(None, told)])
 
 
 def test_a_late_response_is_not_taken_for_the_next_one():
