@@ -11,10 +11,16 @@ from .folder import notebook_folder
 from .migration import migration_script
 from .modules import join
 
-_KEYS = join(Path(__file__).with_name("scripts") / "notebook-keys.js")
-# In its own scope, because the script before it may have imported that module too.
-SHARE_KEYS = f"const shareOutputKeys = (() => {{\n{_KEYS}return shareKeys;\n}})();\n"
-GLUE = SHARE_KEYS + Path(__file__).with_name("glue.js").read_text(encoding="utf-8")
+
+def _scoped(file: str, name: str, alias: str) -> str:
+    """Define a module's function in a scope of its own, as it may be imported too."""
+    module = join(Path(__file__).with_name("scripts") / file)
+    return f"const {alias} = (() => {{\n{module}return {name};\n}})();\n"
+
+
+OUTPUT_HELPERS = _scoped("notebook-keys.js", "shareKeys", "shareOutputKeys")
+OUTPUT_HELPERS += _scoped("own-folder.js", "isInOwnFolder", "isOwnOutput")
+GLUE = OUTPUT_HELPERS + Path(__file__).with_name("glue.js").read_text(encoding="utf-8")
 BUTTONS = (Path(__file__).with_name("static") / "buttons.css").read_text("utf-8")
 
 

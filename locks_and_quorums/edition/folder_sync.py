@@ -31,29 +31,37 @@ class FolderSync(StoreWidget):
 
     def __init__(self, folder: Folder, marker: str) -> None:
         self._folder = folder
-        first = self._answer({})
+        self._parts: dict[float, bytes] = {}
+        first = self._answer(None, b"")
         super().__init__(marker=marker, is_on_hub=bool(folder.hub_user), first=first)
         self.on_msg(self._receive)
         StoreWidget.is_synced = True
 
-    def _receive(self, _widget: object, request: Message, _buffers: object) -> None:
-        self.send({"id": request["id"], **self._answer(request)})
+    def _receive(self, _widget: object, request: Message, parts: list[bytes]) -> None:
+        """A file comes in parts, and then a request that gives their total size."""
+        id = request["id"]
+        data = self._parts.pop(id, b"") + b"".join(parts)
+        if parts:
+            self._parts[id] = data
+        elif len(data) != request["size"]:
+            self.send({"id": id, "failure": "The connection was interrupted"})
+        else:
+            self.send({"id": id, **self._answer(request.get("version"), data)})
 
-    def _answer(self, request: Message) -> Message:
+    def _answer(self, version: str | None, data: bytes) -> Message:
         """Return the file's version, and its text unless the browser has that."""
-        version, text = request.get("version"), request.get("text")
-        path = self._folder.locate() / progress_file.NAME
+        path, text = self._folder.locate() / progress_file.NAME, data.decode()
         try:
-            if text is None:
-                found = progress_file.read(path)
+            if text:
+                found = progress_file.replace(path, version or "", text)
             else:
-                found = progress_file.replace(path, request["version"], text)
+                found = progress_file.read(path)
         except ValueError as error:
             return {"unusable": str(error)}
         except OSError as error:
             return {"failure": error.strerror or str(error)}
         if found.version == version:
             return {"version": version}
-        if text is not None and found.text == text:
+        if text and found.text == text:
             return {"version": found.version, "isSaved": True}
         return {"version": found.version, "text": found.text}

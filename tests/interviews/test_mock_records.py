@@ -70,6 +70,8 @@ def test_a_released_score_keeps_its_total_under_todays_key_points(dump, told):
         (FIRST | {"at": 30}, retake("x", 20, DRAFT), "x", ["first"], "fir"),
         (retake("x", 20, FIRST), retake("y", 30, FIRST), "y", ["first", "x"], None),
         (FIRST, DRAFT, "first", [], "fir"),
+        (FIRST, DRAFT | {"at": 30}, "first", [], "fir"),
+        (retake("x", 20, FIRST), DRAFT | {"at": 30}, "x", ["first"], "fir"),
     ],
 )
 def test_two_devices_agree_and_lose_no_attempt(one, other, current, earlier, displaced):
@@ -108,3 +110,14 @@ def test_the_verdict_on_nine_mid_level_points_and_five_senior(mid, senior, verdi
     driver = "console.log(JSON.stringify(verdictText(input)));"
     (text,) = run_script(script, driver, points, STORAGE)
     assert text.startswith(verdict)
+
+
+def test_choosing_an_unscored_version_keeps_the_score_and_outlasts_an_import():
+    driver = """const { record, displaced } = combine("mock", ...input, true);
+      const again = mergeRecords("mock", { ...record, at: 40 }, input[1]);
+      console.log(JSON.stringify([displaced ?? null, again]));"""
+
+    ((displaced, again),) = run_script(STUDY / "merge.js", driver, [DRAFT, FIRST])
+
+    assert displaced is None
+    assert again == {"record": DRAFT | {"at": 40, "earlier": [FIRST]}}

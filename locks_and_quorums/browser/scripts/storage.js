@@ -18,12 +18,21 @@ export function readStored(key) {
   }
 }
 
+// A browser may otherwise evict the storage. Firefox asks the reader, so this waits for their own work.
+/** @type {(key: string) => void} */
+function askToPersist(key) {
+  if (shared.hasAsked || !/^v1:(?!visit:)/.test(key) || !globalThis.navigator?.userActivation?.hasBeenActive) return;
+  shared.hasAsked = true;
+  navigator.storage?.persist?.().catch(() => { /* the work is stored all the same */ });
+}
+
 // Writes text, or removes the key for null. Returns whether the browser stored it.
 export function writeStored(key, text) {
   try {
     if (text === null) globalThis.localStorage.removeItem(NAMESPACE + key);
     else globalThis.localStorage.setItem(NAMESPACE + key, text);
     shared.pending.delete(key);
+    if (text !== null) askToPersist(key);
     return true;
   } catch {
     shared.pending.set(key, text);

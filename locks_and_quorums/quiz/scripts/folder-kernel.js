@@ -19,6 +19,7 @@ import { SYNC_KEY, parseFile } from "./study/progress-file.js";
 const WRITE_GAP_MS = 500; // typing saves a draft on every key
 const STAND_IN_MS = 3000; // how long other notebooks leave the saving to the one in use
 const READ_GAP_MS = 10_000;
+const PART_BYTES = 4_000_000; // Jupyter closes the connection on a message of 10 MiB
 /** @type {Map<string, object>} For each folder whose progress has arrived, its notebook in use. glue.js waits for it. */
 const notebooksInUse = (/** @type {any} */ (globalThis).courseFolders ??= new Map());
 
@@ -60,7 +61,9 @@ function connectToFile(model, onChange) {
     const id = Math.random();
     waiting.set(id, resolve);
     try {
-      model.send({ id, version: known.version, text: file && JSON.stringify(file) });
+      const bytes = new TextEncoder().encode(file && JSON.stringify(file));
+      for (let at = 0; at < bytes.length; at += PART_BYTES) model.send({ id }, undefined, [bytes.slice(at, at + PART_BYTES).buffer]);
+      model.send({ id, version: known.version, size: bytes.length });
     } catch {
       waiting.delete(id); // the kernel is gone, which folder-waiting.js reports like any silence
     }

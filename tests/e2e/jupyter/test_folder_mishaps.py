@@ -146,3 +146,42 @@ def test_two_tabs_an_unsaved_notebook_and_a_renamed_folder(computer, server):
     second.answer("B1b")
     server.wait_until_saved(*QUESTIONS, task.name)
     assert not (server.home / "book").exists()
+
+
+def test_a_file_that_is_larger_than_a_message_is_saved(computer, server):
+    draft = {"at": 1, "draft": "é" * 6_000_000, "attempts": []}
+    file = {"format": "locks-and-quorums-progress", "version": 1, "raw": []}
+    file["records"] = [{"kind": "interview", "id": "A1", "record": draft}]
+    server.progress.write_text(json.dumps(file, ensure_ascii=False), "utf-8")
+
+    Student(computer, server).answer(QUESTIONS[0])
+
+    wait_until(server.saved, "the answer to be saved", 120)
+    saved = json.loads(server.progress.read_bytes())["records"]
+    assert file["records"][0] in saved
+
+
+def test_one_chapter_from_two_folders_keeps_their_answers_apart(computer, server):
+    student = Student(computer, server)
+    write_edition(ROOT, server.home / "second", only=["quorums"])
+    second = Server(server.home)
+    second.progress = server.home / "second/progress.json"
+
+    def show(folder):
+        opening = """async (path) => {
+          const panel = await jupyterapp.commands.execute("docmanager:open", { path });
+          await panel.sessionContext.ready;
+        }"""
+        student.page.evaluate(opening, f"{folder}/{QUORUMS}.ipynb")
+        expect(student.cell("set_up(")).to_be_attached()
+
+    show("second")
+    student.run_setup()
+    student.answer(QUESTIONS[0])
+    wait_until(second.saved, "the second folder's answer", 60)
+    show("book")
+    expect(student.form(QUESTIONS[0]).locator(":checked")).to_have_count(0)
+    student.answer(QUESTIONS[1])
+    wait_until(server.saved, "the first folder's answer", 60)
+
+    assert (server.saved(), second.saved()) == ({QUESTIONS[1]}, {QUESTIONS[0]})

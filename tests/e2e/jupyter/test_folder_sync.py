@@ -6,6 +6,7 @@ Each test delivers the messages itself, so it decides how they interleave.
 import errno
 import json
 import os
+from base64 import b64decode
 from types import SimpleNamespace
 
 import pytest
@@ -33,7 +34,8 @@ START = """(script, state) => {
     set: (name, value) => { state[name] = value; },
     save_changes: () => {},
     on: (name, listener) => { listeners[name] = listener; },
-    send: (message) => outbox.push(message),
+    send: (message, _, parts = []) =>
+      outbox.push([message, parts.map((part) => new Uint8Array(part).toBase64())]),
   };
   script.default.initialize({ model });
   return { outbox, listeners };
@@ -81,12 +83,14 @@ class Notebook:
         """Let the kernel handle what was sent, and return its replies."""
         replies = []
         self.widget.send = replies.append
-        for request in self.model.evaluate("({ outbox }) => outbox.splice(0)"):
-            request = {
-                key: value for key, value in request.items() if value is not None
-            }
-            self.widget._receive(None, request, [])
+        for message in self.model.evaluate("({ outbox }) => outbox.splice(0)"):
+            self.receive(*message)
         return replies
+
+    def receive(self, request, parts):
+        parts = [memoryview(b64decode(part)) for part in parts]
+        assert len(json.dumps(request)) + sum(map(len, parts)) < 10 * 2**20
+        self.widget._receive(None, request, parts)
 
     def deliver(self, replies):
         deliver = "(model, all) => all.forEach(model.listeners['msg:custom'])"
@@ -221,9 +225,12 @@ def test_a_deletion_holds_when_the_reply_to_a_write_was_lost(course):
     first.click_later()
     first.deliver(first.run_kernel())
     first.click_later()  # gives up waiting, and sends a second write
-    request = first.model.evaluate("({ outbox }) => outbox.shift()")
+    write = first.model.evaluate("({ outbox }) => outbox.splice(0, 2)")
     first.deliver(first.run_kernel())
-    assert first.widget._answer(request)["isSaved"]
+    first.widget.send = (replies := []).append
+    for message in write:
+        first.receive(*message)
+    assert replies[0]["isSaved"]
     first.call("dropAnswers")
     first.page.close()
 

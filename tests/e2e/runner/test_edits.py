@@ -110,7 +110,23 @@ def test_a_link_shows_its_code_and_runs_nothing(reader):
 def test_a_damaged_link_changes_nothing_and_is_told(reader, hash):
     reader.open(f"{PAGE}#edit={hash}")
 
-    Cells(reader).wait(0, "The link to an edited cell is damaged")
+    reader.wait("the notice", lambda: reader.count("[data-notice=link]"))
+    assert "damaged" in reader.text("[data-notice=link]")
+    assert reader.run("""
+      const notice = document.querySelector("[data-notice=link]");
+      const { top, bottom } = notice.getBoundingClientRect();
+      return top >= 0 && bottom <= innerHeight""")
+
+
+@pytest.mark.parametrize("number", [COUNT, TASK])
+def test_a_link_keeps_the_draft_that_it_replaces(cells, number):
+    cells.take(number, "# mine")
+    cells.take(number, "# a friend's")
+    cells.reader.reload()
+    cells.edit(number)
+
+    assert cells.holds(number) == "# a friend's"
+    assert cells.reader.text(".run-notice pre") == "# mine"
 
 
 def test_an_edit_is_kept_over_a_visit_and_reset(cells):

@@ -64,21 +64,25 @@ function combineQuizzes(newer, older) {
 
 /**
  * Joins two copies of a mock interview, attempt by attempt. Where both have one attempt, the
- * later version stays and the other is displaced.
- * @type {(winner: MockAttempt, loser: MockAttempt) => {record: MockAttempt, displaced?: MockAttempt}}
+ * scored or else the later version stays, and the other is displaced. If the reader `isChoosing`
+ * an unscored version, the score stays among the earlier attempts.
+ * @type {(winner: MockAttempt, loser: MockAttempt, isChoosing: boolean) => {record: MockAttempt, displaced?: MockAttempt}}
  */
-function combineMocks({ earlier: winners, ...winner }, { earlier: losers, ...loser }) {
+function combineMocks({ earlier: winners, ...winner }, { earlier: losers, ...loser }, isChoosing) {
   /** @type {(one: MockAttempt) => (other: MockAttempt) => boolean} */
   const isVersionOf = (one) => (other) => (one.attempt ?? "") === (other.attempt ?? "");
   /** @type {(version: MockAttempt) => string} */
   const work = (version) => canonical(Object.fromEntries(Object.entries({ ...version, at: null, deadline: null, paused: null }).filter(([, value]) => !isUnset(value))));
   const others = [loser, ...(winners ?? []), ...(losers ?? [])].sort((one, other) => changedAt(other) - changedAt(one));
-  const versions = [winner, ...others].filter((each, index, list) => list.findIndex((other) => work(other) === work(each)) === index);
+  const keepsPlace = isChoosing || winners?.some((each) => each.scored && isVersionOf(winner)(each));
+  /** @type {(version: MockAttempt) => number} */
+  const rank = (version) => (version.scored || (version === winner && keepsPlace) ? 0 : 1);
+  const versions = [winner, ...others].filter((each, index, list) => list.findIndex((other) => work(other) === work(each)) === index).sort((one, other) => rank(one) - rank(other));
   // A device that hasn't heard of a retake doesn't reopen the attempt before it.
   const isRetaken = losers?.some(isVersionOf(winner)) && !winners?.some(isVersionOf(loser));
   const current = versions.find(isVersionOf(isRetaken ? loser : winner));
   // Only one version can be displaced, so any others stay among the earlier attempts.
-  const outdated = versions.filter((each) => versions.find(isVersionOf(each)) !== each);
+  const outdated = versions.filter((each) => versions.some((other, index) => index < versions.indexOf(each) && isVersionOf(each)(other) && (other.scored || !each.scored)));
   const displaced = outdated.find(isVersionOf(current)) ?? outdated[0];
   const earlier = versions.filter((each) => each !== current && each !== displaced).sort((one, other) => changedAt(one) - changedAt(other));
   return { record: { ...current, at: winner.at, ...((earlier.length || winners) && { earlier }) }, displaced };
@@ -86,10 +90,10 @@ function combineMocks({ earlier: winners, ...winner }, { earlier: losers, ...los
 
 // Returns { record, displaced }. Logs are joined, and other fields come from `winner`.
 // `displaced` is `loser` if it has something that the result couldn't hold.
-export function combine(kind, winner, loser) {
+export function combine(kind, winner, loser, isChoosing = false) {
   if (canonical(undated(winner)) === canonical(undated(loser))) return { record: winner };
   if (kind === "quiz") return combineQuizzes(winner, loser);
-  if (kind === "mock") return combineMocks(winner, loser);
+  if (kind === "mock") return combineMocks(winner, loser, isChoosing);
   if (!LOGS.has(kind)) return { record: winner, displaced: loser };
   const [log, identify] = LOGS.get(kind);
   const absorbed = ["at", log];

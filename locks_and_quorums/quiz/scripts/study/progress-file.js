@@ -202,7 +202,7 @@ export async function importProgress(file) {
 // a quiz, which are joined instead.
 export function restoreConflict({ slot, kind, id, record: wanted }) {
   const { record: current } = parseAnyKind(kind, readStored(recordKey(kind, id)));
-  const merged = combine(kind, wanted, current ?? wanted);
+  const merged = combine(kind, wanted, current ?? wanted, true);
   const { record, displaced } = merged;
   // The new time keeps the next import from reversing the reader's choice.
   const chosen = record.constructor === Object ? { ...record, at: Date.now() } : record;

@@ -2,6 +2,7 @@
 
 import { ignoreSlowSecondTap } from "../../../browser/scripts/clicks.js";
 import { readRecord } from "../../../browser/scripts/store.js";
+import { keepSelection } from "../selection.js";
 import { DONT_KNOW, gradedCard, isBlankCard, isRewritten, openCard, readCard, requireAnswer } from "./card.js";
 import { answerTo, askable, currentQuestion, finishQuiz, isDontKnow, moveTo, outcomeOf, saveAnswer } from "./quiz-state.js";
 import { byId, el, meter, plainButton, plural, primaryButton, sectionName, setChildren, textButton, viewTitle } from "./ui.js";
@@ -76,6 +77,7 @@ export function questionView(catalog, quiz, redraw, onDiscard) {
     };
     const check = (click) => submit(requireAnswer(card), click);
     const card = openCard(question, [], check);
+    keepSelection(card, `${quiz.id}:${question.id}:${question.rev}`);
     return [card, primaryButton("Check", check), plainButton("I don’t know", (click) => submit(DONT_KNOW, click))];
   }
 

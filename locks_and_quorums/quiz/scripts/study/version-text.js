@@ -40,6 +40,8 @@ export function describeVersion(catalog, { kind, id, record }) {
       return [id === "shop" ? "Workbench design" : `Workbench ${inWords(id.replace("brief-", "brief: "))}`, record.setup.split("/").map((part) => capitalized(part.replace(".", ": ").replaceAll(".", ", "))).join("\n")];
     case "checklist":
       return [`Checklist: ${record.operation || "an operation"}`, fieldLines({ ...record, order: null })];
+    case "mock":
+      return [`Mock interview: ${inWords(id.replace("design-", ""))}`, [record.scored ? `Key points covered: ${record.points?.length ?? 0}` : "Not scored", record.notes, ...Object.values(record.answers ?? {})].filter(Boolean).join("\n\n")];
     case "setting":
       return [capitalized(inWords(id)), record.value];
     default:

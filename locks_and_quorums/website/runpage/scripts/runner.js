@@ -48,10 +48,10 @@ class Page {
   }
 
   // A link's code is shown, and waits for the reader.
-  // If its cell is gone, saved-work.js shows the code instead.
+  // If it's damaged or its cell is gone, saved-work.js says so.
   async openLink() {
     const link = await savedWork.readCodeLink(location.hash, savedWork.page);
-    if (!link) return this.cells[0].tell("The link to an edited cell is damaged, or points to a cell that no longer exists. Nothing was changed.");
+    if (!link) return undefined;
     const codes = new Map([...Object.entries(link.others ?? {}), [link.cell, link.code]]);
     const edits = new Map(this.cells.filter(({ id }) => codes.has(id)).map((cell) => [cell, codes.get(cell.id)]));
     const cells = [...edits.keys()];

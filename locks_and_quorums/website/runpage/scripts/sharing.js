@@ -17,7 +17,7 @@ export const sharing = {
     const words = [
       `This link contains code for ${edits.size > 1 ? `${edits.size} cells of this model` : "this cell"}. It hasn't been run.`,
       isOutdated(this) && "This model has changed since the link was made, so the code may give a wrong result.",
-      this.modelVersion && changes.some(([cell]) => cell.isEdited) && "It replaces your own edits, which stay saved.",
+      changes.some(([cell]) => cell.isEdited) && "It replaces your own edits, which stay saved.",
     ];
     const blocks = [...edits].flatMap(([cell, code]) => [...(edits.size > 1 ? [make("b", {}, `Cell ${cell.number + 1}`)] : []), codeBlock(code)]);
     const use = async () => {

@@ -18,13 +18,13 @@ export const versions = {
     this.runButton.focus();
   },
 
-  // A model's cells are replaced several at a time, so their edits are set aside.
+  // The reader's own edit is set aside, because an editor's undo doesn't outlive the page.
   /** @type {(text: string, isOutdated: boolean) => void} */
   replace(text, isOutdated) {
     const edit = { book: this.book, mine: this.code, model: this.writtenFor };
     this.isOutdated = isOutdated;
     this.put(text);
-    if (!this.modelVersion || [text, this.book].includes(edit.mine)) return;
+    if ([text, this.book].includes(edit.mine)) return;
     this.save({ mine: text, older: [edit, ...this.saved.older.filter(({ mine }) => mine !== edit.mine)] });
     this.paintEdit();
     if (this.editor) this.showOlder();
