@@ -1,8 +1,9 @@
-"""Name the files that a wheel leaves out. pip would hide what its build hook prints."""
+"""Name what a wheel leaves out. pip would hide what its build hook prints."""
 
 import sys
 
-from locks_and_quorums.layout import SOURCE
+from locks_and_quorums.layout import SOURCE, source_files
+from locks_and_quorums.publishing.hidden_cells import omission_notice, shown_file
 from locks_and_quorums.publishing.published import withheld
 
 HEADING = """\
@@ -14,11 +15,14 @@ an unused one, link to it, or write its whole path in a cell:"""
 def main() -> str | None:
     """Print the names, or return what is wrong with the contents."""
     try:
-        names = sorted(path.relative_to(SOURCE).as_posix() for path in withheld(SOURCE))
+        private = withheld(SOURCE)
     except ValueError as error:
         return str(error)
-    if names:
+    if names := sorted(path.relative_to(SOURCE).as_posix() for path in private):
         print(HEADING, *names, sep="\n  ")
+    for path in source_files(SOURCE):
+        if path not in private and (omitted := shown_file(path)[1]):
+            print(omission_notice(path.relative_to(SOURCE).as_posix(), omitted))
     return None
 
 

@@ -14,6 +14,7 @@ from locks_and_quorums.simulator.judging.pasted import MAX_SIZE, read_histories
 from locks_and_quorums.simulator.judging.report import HistoryReport
 
 from .errors import CommandError
+from .output import replacing
 
 EXIT_CODES = {"linearizable": 0, "not linearizable": 1, "bad input": 2, "undecided": 3}
 ASCII_PUNCTUATION = str.maketrans({"→": "->", "…": "...", "’": "'"})
@@ -127,7 +128,5 @@ def _write_page(path: Path, file: str, report: HistoryReport, figure: str) -> No
         figure=figure.replace("<details>", "<details open>")
         or f"<p>{escape(report.message)}</p>",
     )
-    try:
-        path.write_text(page, "utf-8", errors="backslashreplace")
-    except OSError as error:
-        raise CommandError(f"can't write {path}: {error.strerror}") from None
+    with replacing(path) as output:
+        output.write(page.encode("utf-8", "backslashreplace"))

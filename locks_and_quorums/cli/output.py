@@ -3,10 +3,9 @@
 from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
-from tempfile import TemporaryDirectory
 from typing import BinaryIO
 
-from locks_and_quorums.busy_files import when_free
+from locks_and_quorums import atomic_files
 
 from .errors import CommandError
 
@@ -19,10 +18,8 @@ def replacing(output: Path) -> Iterator[BinaryIO]:
             with output.open("wb") as file:
                 yield file
             return
-        with TemporaryDirectory(prefix=".", dir=output.resolve().parent) as folder:
-            draft = Path(folder, "draft")
-            with draft.open("wb") as file:
-                yield file
-            when_free(draft.replace, output.resolve())
+        atomic_files.require_writable(output)
+        with atomic_files.replacing(output.resolve()) as file:  # a link stays a link
+            yield file
     except OSError as error:
         raise CommandError(f"can't write {output}: {error.strerror}") from None

@@ -3,14 +3,13 @@
 import errno
 import json
 import os
-import shutil
-import stat
 from dataclasses import dataclass
 from hashlib import sha256
 from pathlib import Path
 
 from filelock import FileLock, Timeout
 
+from locks_and_quorums.atomic_files import require_writable, write_text
 from locks_and_quorums.busy_files import when_free
 
 NAME = "progress.json"
@@ -55,25 +54,8 @@ def replace(path: Path, version: str, text: str) -> Snapshot:
             current = read(path)
             if current.version != version:
                 return current
-            _write_atomically(path, data)
+            require_writable(path)
+            write_text(path, text)
     except Timeout:
         raise OSError(errno.EBUSY, "Another notebook has locked it") from None
     return Snapshot(text, sha256(data).hexdigest())
-
-
-def _write_atomically(path: Path, data: bytes) -> None:
-    exists = path.exists()
-    # A rename would replace even a file that its owner has protected.
-    if exists and not path.stat().st_mode & stat.S_IWUSR:
-        raise PermissionError(errno.EACCES, "It is read-only")
-    partial = path.with_name(f".{path.name}.partial")
-    try:
-        with partial.open("wb") as file:
-            if exists:
-                shutil.copymode(path, partial)
-            file.write(data)
-            file.flush()
-            os.fsync(file.fileno())
-        when_free(partial.replace, path)
-    finally:
-        partial.unlink(missing_ok=True)

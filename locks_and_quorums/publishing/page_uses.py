@@ -8,7 +8,7 @@ import os
 import re
 from collections.abc import Callable, Iterable, Iterator
 from pathlib import Path
-from typing import Any, NamedTuple
+from typing import NamedTuple
 from urllib.parse import unquote
 
 from markdown_it import MarkdownIt
@@ -37,7 +37,6 @@ IN_RST = re.compile(
     rf"(?:{'|'.join(WITH_A_FILE)}):: *(.+)|:download:`(?:[^`<]*<)?([^`>]+)"
 )
 CUT = re.compile(r"(?m)^ *:?(lines|pyobject|(start|end)-\w+):")
-TASK = re.compile(r"(?m)^\s*%%task\b")
 
 
 class Use(NamedTuple):
@@ -46,25 +45,6 @@ class Use(NamedTuple):
     name: str
     is_shown: bool = False  # the site shows the whole file, even an excluded one
     is_included: bool = False  # it becomes a part of the page, so it may be a page
-
-
-def is_removed(cell: dict[str, Any]) -> bool:
-    """Return whether the site leaves out a cell's source."""
-    return not _tags(cell).isdisjoint(("remove-cell", "remove-input"))
-
-
-def has_removed_part(cell: dict[str, Any]) -> bool:
-    """Return whether the site leaves out a cell's source or any of its output."""
-    return any(tag.startswith("remove-") for tag in _tags(cell))
-
-
-def _tags(cell: dict[str, Any]) -> set[str]:
-    return {tag.replace("_", "-") for tag in cell.get("metadata", {}).get("tags", ())}
-
-
-def is_model_answer(cell: dict[str, Any]) -> bool:
-    """Return whether this is a hidden `%%task`, which would earn a student's grade."""
-    return is_removed(cell) and bool(TASK.search("".join(cell["source"])))
 
 
 def is_private(file: Path, book: Path, is_excluded: Callable[[str], bool]) -> bool:

@@ -10,7 +10,7 @@ from zipfile import ZipFile, is_zipfile
 import nbformat
 import pytest
 from building import NEEDS_RUNNER, ROOT, build
-from nbformat.v4 import new_code_cell, new_markdown_cell, new_notebook
+from nbformat.v4 import new_code_cell, new_markdown_cell, new_notebook, new_output
 
 from .installing import OFFLINE, PIP, Installation, copy_project
 
@@ -23,6 +23,7 @@ PRIVATE = [
     "book/unlisted.md",
     "book/grades.csv",
     "book/w1/solution.py",
+    "book/w1/key.csv",
     "book/w1/hw.ipynb.bak",
     "book/w1/.ipynb_checkpoints/helper-checkpoint.py",
     "book/static/site.css~",
@@ -37,6 +38,18 @@ PRIVATE = [
 USED = {
     "book/w1/helper.py": "DELAY = int(open('data/delays.csv').read())",
     "book/w1/data/delays.csv": "30",
+    "book/w1/notes.md": f"""\
+---
+file_format: mystnb
+kernelspec: {{name: python3, display_name: Python}}
+---
+# Notes
+
+```{{code-cell}}
+:tags: [remove-cell]
+"{MARKER}"
+```
+""",
     "book/exercises/rules.py": "TWICE = 2",
     "book/exercises/tasks/mine.py": """
 from exercises.rules import TWICE
@@ -68,6 +81,17 @@ def fork(tmp_path_factory):
         ROOT / "tools/runpage/node_modules"
     )
     cells = [new_markdown_cell("# Homework"), new_code_cell("import helper")]
+    printed = [new_output("stream", text=MARKER)]
+    cells += [
+        new_code_cell(
+            f"import solution  # {MARKER}", metadata={"tags": ["remove-cell"]}
+        ),
+        new_code_cell("open('key.csv')", metadata={"tags": ["remove-input"]}),
+        new_code_cell(
+            "print(1)", outputs=printed, metadata={"tags": ["remove-output"]}
+        ),
+        new_markdown_cell("Get {download}`this notebook <hw.ipynb>`."),
+    ]
     notebook = new_notebook(cells=cells, metadata={"language_info": {"name": "python"}})
     files = dict.fromkeys(PRIVATE, f"# {MARKER}") | USED
     for name, text in (files | {"book/w1/hw.ipynb": nbformat.writes(notebook)}).items():
@@ -135,7 +159,8 @@ def test_what_is_left_out_is_named(fork):
     named = python(fork, "tools/left_out.py").split()
 
     assert {name for name in PRIVATE if "/." not in name} <= {*named}
-    assert not USED.keys() & named
+    assert USED.keys() & named == {"book/w1/notes.md"}  # for its hidden cell
+    assert "book/w1/hw.ipynb" in named
 
 
 @pytest.mark.weekly

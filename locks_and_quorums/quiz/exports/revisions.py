@@ -12,6 +12,8 @@ from hashlib import sha256
 from pathlib import Path
 from typing import NamedTuple
 
+from locks_and_quorums.atomic_files import write_text
+
 from .cards import WITHDRAWN, Card
 
 FILENAME = "card-revisions.json"
@@ -59,4 +61,4 @@ def save_revisions(folder: Path, cards: Mapping[str, Card]) -> None:
     """Record the current revisions, one per line so that branches merge cleanly."""
     revisions = sorted(current_revisions(folder, cards).items())
     lines = ",\n".join(f' "{id}": {json.dumps(each)}' for id, each in revisions)
-    (folder / FILENAME).write_text(f"{{\n{lines}\n}}\n", "utf-8")
+    write_text(folder / FILENAME, f"{{\n{lines}\n}}\n")
