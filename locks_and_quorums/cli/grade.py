@@ -9,12 +9,13 @@ from contextlib import ExitStack, closing
 from dataclasses import replace
 from pathlib import Path
 
+from locks_and_quorums.teaching.confinement import readable_paths
 from locks_and_quorums.teaching.exercises import Exercises
 from locks_and_quorums.teaching.folders import Student, unread_notes
 from locks_and_quorums.teaching.gradebook import Gradebook
 from locks_and_quorums.teaching.grades import exercises_in, grade_class
 from locks_and_quorums.teaching.progress import other_json, read_progress_files
-from locks_and_quorums.teaching.runner import Runner
+from locks_and_quorums.teaching.runner import Runner, why_not_confined
 
 from .errors import CommandError
 from .output import replacing
@@ -29,12 +30,15 @@ def run(
     timeout: int | None,
     memory: int,
     jobs: int | None,
+    unconfined: bool,
 ) -> int:
     """Grade every student. A bad submission is a row in the file, and no error."""
     if not hasattr(os, "killpg"):
         raise CommandError("grade needs Linux or macOS, so on Windows, run it in WSL.")
     say_if_untested()
-    exercises, runner, totals = Exercises(), Runner(timeout, memory), Counter[str]()
+    readable = None if unconfined else _confinement()
+    exercises, totals = Exercises(), Counter[str]()
+    runner = Runner(timeout, memory, readable)
     _say_if_memory_is_unlimited(runner)
     doubtful = []
     with ExitStack() as stack:
@@ -44,6 +48,7 @@ def run(
                 signal.signal(each, signal.default_int_handler)
                 stack.callback(signal.signal, each, signal.SIG_DFL)
         students = stack.enter_context(students_in(folder))
+        _refuse_readable_work(students, readable or [])
         stack.callback(_say_what_is_unread, students)
         names = _select(students, exercises, only, folder)
         results = grade_class(students, names, exercises, runner, jobs or _cpus())
@@ -61,6 +66,32 @@ def run(
         who = ", ".join(doubtful)
         print(f"May be several students' work (see the notes): {who}", file=sys.stderr)
     return 0
+
+
+def _confinement() -> list[str]:
+    """Return what an answer may read, or refuse to run any."""
+    if reason := why_not_confined():
+        raise CommandError(
+            f"can't confine the students' code on this system: {reason.rstrip('.')}. "
+            "To grade anyway, and let an answer read and change your files, add "
+            "--unconfined."
+        )
+    try:
+        return readable_paths()
+    except ValueError as error:  # a slip in _toc.yml
+        raise CommandError(str(error)) from None
+
+
+def _refuse_readable_work(students: list[Student], readable: list[str]) -> None:
+    allowed = set(map(Path, readable))
+    for student in students:
+        for file in student.notebooks + student.json_files:
+            path = file.path.resolve()
+            if places := allowed.intersection([path, *path.parents]):
+                raise CommandError(
+                    f"every answer may read {min(places)}, which holds the work of "
+                    f"{student.name!r}. Move the class's folder elsewhere."
+                )
 
 
 def _select(

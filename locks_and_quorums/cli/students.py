@@ -6,7 +6,7 @@ from contextlib import contextmanager
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
-from locks_and_quorums.teaching.folders import Student, UnreadableError
+from locks_and_quorums.teaching.folders import MachineError, Student, UnreadableError
 from locks_and_quorums.teaching.roster import read_roster
 
 from .errors import CommandError
@@ -23,6 +23,8 @@ def students_in(folder: Path) -> Iterator[list[Student]]:
             roster = read_roster(folder.expanduser(), Path(scratch))
         except UnreadableError as error:
             raise CommandError(f"{folder} {error}") from None
+        except MachineError as error:
+            raise CommandError(str(error)) from None
         try:
             if not roster.students:
                 raise CommandError(
@@ -31,6 +33,8 @@ def students_in(folder: Path) -> Iterator[list[Student]]:
                     "download from Canvas or Moodle as it is."
                 )
             yield roster.students
+        except MachineError as error:
+            raise CommandError(str(error)) from None
         finally:
             for notice in roster.notices:
                 print(notice, file=sys.stderr)

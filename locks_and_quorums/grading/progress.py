@@ -2,6 +2,7 @@
 
 import os
 from collections.abc import Callable
+from contextlib import suppress
 from contextvars import ContextVar
 from time import monotonic
 
@@ -24,7 +25,8 @@ def report_to_watcher() -> None:
     log, due = os.open(path, os.O_WRONLY | os.O_APPEND), 0.0
 
     def report(words: str) -> None:
-        os.write(log, f"{words}\n".encode())
+        with suppress(OSError):  # a full disk isn't the answer's error
+            os.write(log, f"{words}\n".encode())
 
     def beat() -> None:
         nonlocal due

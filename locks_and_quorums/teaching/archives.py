@@ -12,7 +12,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from tempfile import NamedTemporaryFile
 
-from .folders import OversizedError, UnreadableError
+from .folders import MachineError, OversizedError, UnreadableError
 
 MAX_ENTRIES = 100_000  # in one zip file
 MAX_NESTING = 3  # zip files in zip files
@@ -104,7 +104,7 @@ class Unpacker:
     def file(self, entry: Entry) -> Path:
         """Return where a file's content is on disk, or raise UnreadableError.
 
-        An OSError is about the temporary folder, and so isn't the student's fault.
+        A MachineError is about the temporary folder.
         """
         if not entry.member:
             if entry.path is None or not os.path.isfile(entry.path):
@@ -119,12 +119,19 @@ class Unpacker:
             raise OversizedError(f"is past the limit of {self._max_files} files")
         self.bytes += info.file_size
         self._files += 1
-        with NamedTemporaryFile(dir=self._scratch, delete=False) as copy:
-            try:
-                with archive.open(info) as content:
-                    shutil.copyfileobj(content, copy)
-            except DAMAGE:
-                raise UnreadableError("is damaged (it can't be unpacked)") from None
+        try:
+            with (
+                NamedTemporaryFile(dir=self._scratch, delete=False) as copy,
+                archive.open(info) as content,
+            ):
+                shutil.copyfileobj(content, copy)
+        except DAMAGE:
+            raise UnreadableError("is damaged (it can't be unpacked)") from None
+        except OSError as error:
+            raise MachineError(
+                f"can't unpack into {self._scratch.parent}: {error.strerror}. Make "
+                "room there, or set TMPDIR to another folder."
+            ) from None
         return Path(copy.name)
 
     def _open(self, entry: Entry) -> dict[str, Entry]:

@@ -28,9 +28,10 @@ TEST_DATA = re.compile(r"(^|/)(tests/compat|compat/saved_work)$")
 
 
 class Kind(Enum):
-    """What a file holds. JSON may be a progress file."""
+    """What a file holds. Other JSON may turn out to be a progress file too."""
 
     NOTEBOOK = auto()
+    PROGRESS = auto()
     JSON = auto()
     ARCHIVE = auto()
 
@@ -44,7 +45,7 @@ def kind_of(entry: Entry) -> Kind | None:
     head = head_of(entry)
     text = head.decode(json.detect_encoding(head), "ignore").lstrip()
     if text.startswith("{") and (key := FIRST_KEY.search(text)):
-        return Kind.JSON if key["progress"] else Kind.NOTEBOOK
+        return Kind.PROGRESS if key["progress"] else Kind.NOTEBOOK
     if is_notebook(entry.name):
         return Kind.NOTEBOOK
     return Kind.JSON if is_json(entry.name) else None

@@ -1,6 +1,8 @@
 """Recognize whose file it is from the names in Canvas's and Moodle's downloads."""
 
 import re
+from collections import Counter
+from collections.abc import Iterable
 from dataclasses import dataclass, field
 
 # The patterns follow Canvas's lib/content_zipper.rb and Moodle's assign/downloader.php.
@@ -30,8 +32,34 @@ class Author:
     file_id: str = field(default="", repr=False)
 
 
+def authors_of(filenames: Iterable[str]) -> dict[str, Author]:
+    """Return who handed in each of a folder's files, for those that an LMS has named.
+
+    Canvas names groups after their set, as in "Project 1". Unlike an assignment's name,
+    a group's is the only one with its id, has no other id, and isn't on every file.
+
+    >>> len(authors_of(["lab1_1041_88211_hw.ipynb", "lab2_1042_88212_hw.ipynb"]))
+    2
+    >>> authors_of(["lab1_101_20231234_ann.ipynb", "lab2_101_20231235_bob.ipynb"])
+    {}
+    """
+    named = {name: author for name in filenames if (author := named_as(name))}
+    pairs = {(each.name, each.id) for each in named.values()}
+    names, ids = Counter(name for name, _ in pairs), Counter(id for _, id in pairs)
+    return {
+        filename: author
+        for filename, author in named.items()
+        if author_of(filename)
+        or (
+            author.name[-1].isdecimal()
+            and names[author.name] == ids[author.id] == 1
+            and (len(pairs) > 1 or len(named) == 1)
+        )
+    }
+
+
 def author_of(filename: str) -> Author | None:
-    """Return who handed in a file or folder, if an LMS has named it.
+    """Return who handed in a file or folder, if its name alone shows that.
 
     >>> author_of("leeann_LATE_1041_88213_quorums.ipynb")
     Author(lms='Canvas', name='leeann', id='1041', is_late=True)
@@ -39,10 +67,18 @@ def author_of(filename: str) -> Author | None:
     Author(lms='Moodle', name='Ann Lee', id='5101', is_late=False)
     >>> author_of("hw_1_20231234_ann.ipynb")
     """
+    author = named_as(filename)
+    is_doubtful = (
+        author and author.lms == "Canvas" and ASSIGNMENT.fullmatch(author.name)
+    )
+    return None if is_doubtful else author
+
+
+def named_as(filename: str) -> Author | None:
+    """Return whose a file is, on the assumption that an LMS has named it."""
     if found := MOODLE.match(filename):
         return Author("Moodle", found["name"], found["id"] or "")
-    found = CANVAS.match(filename)
-    if found and not ASSIGNMENT.fullmatch(found["name"]):
+    if found := CANVAS.match(filename):
         is_late = bool(found["late"] or found["late_first"])
         name, id = found["name"] or found["id"], found["id"]
         return Author("Canvas", name, id, is_late, found["file"] or "")

@@ -74,7 +74,7 @@ def read_progress(student: Student) -> Progress:
     problems += [
         f"{name} {error}."
         for name, error in student.unreadable.items()
-        if not is_json(name) and not is_notebook(name)  # so it is a zip file
+        if not is_json(name) and not is_notebook(name)  # a zip file or a folder
     ]
     if not files:
         progress.problems = problems or ["No progress file was found."]
@@ -99,6 +99,7 @@ def read_progress_files(
         name: error
         for name, error in errors.items()
         if "progress" in PurePosixPath(name).name.lower()
+        or name in student.marked_as_progress
         or isinstance(error, _UnusableError)
     }
 

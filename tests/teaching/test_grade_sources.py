@@ -195,3 +195,24 @@ def test_merged_downloads_say_which_file_was_late(tmp_path):
     assert f"marked {late} late" in ann["notes"]
     assert "marked it late" in bob["notes"]
     assert "late" not in cal["notes"]
+
+
+@pytest.mark.parametrize("name", ["homework-1.json", "homework-1.txt"])
+def test_a_damaged_progress_file_is_known_by_its_content(tmp_path, name):
+    cut = progress(("interview", "A1", {"draft": "é"}))[:-9]
+    write(tmp_path, {f"ann/{name}": cut, "bob/settings.json": b"{"})
+
+    ann, bob = grade(tmp_path, "--only", "find-the-rule")
+
+    assert (ann["status"], bob["status"]) == ("damaged", "missing")
+    assert "progress file" in ann["message"]
+
+
+@pytest.mark.parametrize("others", [[], ["leeann_77_88299_a.ipynb"]])
+def test_canvas_groups_may_be_named_like_assignments(tmp_path, others):
+    names = [f"project{n}_104{n}_8821{n}_a.ipynb" for n in (1, 2)] + others
+    write(tmp_path, dict.fromkeys(names, notebook(STARTER)))
+
+    students = {row["student"] for row in grade(tmp_path)}
+
+    assert students == {name.partition("_")[0] for name in names}
