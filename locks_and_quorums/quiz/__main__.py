@@ -27,7 +27,7 @@ def lint(folder=None):
     if not all(problem.warning for problem in problems):
         return 1
     if not course.questions:
-        print(f"{course.folder}: no questions; only files that end in `.yml` are read")
+        print(f"{course.folder}: no questions; only .yml and .yaml files are read")
         return 1
     print(f"{len(course.questions)} questions, no errors")
     return 0

@@ -92,7 +92,7 @@ class Course:
 
     def is_fresh(self):
         """Whether every file that was looked for is as it was."""
-        return _listing(self.folder) == self.listing and self.book.is_fresh()
+        return question_files(self.folder) == self.listing and self.book.is_fresh()
 
 
 def open_course(folder=None):
@@ -117,8 +117,10 @@ def is_open(folder: Path) -> bool:
     return folder in _COURSES
 
 
-def _listing(folder: Path) -> list[Path]:
-    return [*sorted(folder.glob("*.yml")), *topic_files(folder)]
+def question_files(folder: Path) -> list[Path]:
+    """Return a folder's YAML files, and those of the topics that it stands for."""
+    own = (f for f in folder.glob("*") if f.suffix.lower() in (".yml", ".yaml"))
+    return [*sorted(own), *topic_files(folder)]
 
 
 def _read(folder):
@@ -128,7 +130,7 @@ def _read(folder):
     own = catalogue.is_file()
     if not own:
         catalogue = HOME / "quizzes" / catalogue.name
-    files, topics = _listing(folder), topic_files(folder)
+    files, topics = question_files(folder), topic_files(folder)
     key = folder / "answer-key.yml"
     for file in (*files, catalogue, key, beside / "references.bib"):
         book.note(file)

@@ -7,12 +7,11 @@ import re
 from collections.abc import Sequence
 from pathlib import Path
 
-from .course import HOME, Course, is_open, open_course
+from .course import HOME, Course, is_open, open_course, question_files
 from .source.answer_key import read_key
 from .source.links import Book
 from .source.lint import check_file
 from .source.reading import read_yaml
-from .source.topic_files import topic_files
 
 QUIZZES = HOME / "quizzes"
 KEY = QUIZZES / "answer-key.yml"
@@ -33,7 +32,7 @@ def course_with(ids: Sequence[str], folder: str | Path | None = None) -> Course:
 def _files_with(ids: Sequence[str]) -> list[Path]:
     names = "|".join(re.escape(str(id)) for id in ids)
     declared = re.compile(rf"id: *['\"]?({names})\b".encode())
-    files = [*QUIZZES.glob("*.yml"), *topic_files(QUIZZES)]
+    files = question_files(QUIZZES)
     # The answer key repeats the ids of topics.
     return [
         each for each in files if each != KEY and declared.search(each.read_bytes())

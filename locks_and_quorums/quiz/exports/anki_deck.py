@@ -1,5 +1,6 @@
 """An Anki deck that can be imported again without losing the reader's schedule."""
 
+import re
 import sqlite3
 from collections.abc import Iterable
 from contextlib import closing
@@ -53,7 +54,9 @@ def anki_deck(course: Course) -> bytes:
         exported_revisions(course.folder, cards).items()
     ):
         card, guid = cards.get(id, WITHDRAWN), f"locks-and-quorums/{id}"
-        name = f"Locks & Quorums::{names.get(card.section, card.section)}"
+        # Two colons would start a subdeck, so a word joiner goes between them.
+        title = re.sub("(?<=:)(?=:)", "\u2060", names.get(card.section, card.section))
+        name = f"Locks & Quorums::{title}"
         deck = decks.setdefault(name, Deck(crc32(name.encode()), name))
         tags = [] if id in cards else ["withdrawn"]
         fields = [id, card.front, card.back, ""]

@@ -1,5 +1,6 @@
 """Flash cards: a front and a back for each question and interview answer."""
 
+import re
 from string import ascii_uppercase
 from typing import NamedTuple
 
@@ -26,6 +27,13 @@ WITHDRAWN = Card(
     "<p>This question has been withdrawn from the course.</p>",
     "<p>You can suspend or delete this card.</p>",
 )
+# What Anki takes for sound, speech, LaTeX or an answer box, and for MathJax.
+ANKI_TAG = re.compile(r"\[(?=sound:|anki:|/?latex\]|/?\$\$?\]|\[type:)", re.I)
+MATHJAX = re.compile(r"\\(?=[(\[])")
+
+
+def _literal(html: str) -> str:
+    return ANKI_TAG.sub("&#91;", MATHJAX.sub(r"<span>\\</span>", html))
 
 
 def _answer(item: Item) -> str:
@@ -71,4 +79,7 @@ def cards_of(course: Course) -> dict[str, Card]:
                 f"<p>{inline(usual.asked)}</p>",
                 "".join(f"<p>{inline(each)}</p>" for each in paragraphs),
             )
-    return cards
+    return {
+        id: Card(section, _literal(front), _literal(back))
+        for id, (section, front, back) in cards.items()
+    }

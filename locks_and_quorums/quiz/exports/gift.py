@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Iterator
+from html import escape
 
 from ..course import Course
 from .items import Item, quizzes_of
@@ -15,6 +16,11 @@ def _escape(text: str) -> str:
 def _html(text: str) -> str:
     # The prefix also protects text that starts like a weight or a format.
     return f"[html]{_escape(text)}"
+
+
+def _name(text: str) -> str:
+    """Moodle strips the tags from a name, and displays the rest as HTML."""
+    return escape(" ".join(text.split()), quote=False)
 
 
 def _answers(item: Item) -> Iterator[str]:
@@ -39,11 +45,12 @@ def gift_file(course: Course) -> bytes:
     """Return the questions, with a category for each paper and each section."""
     parts = []
     for group in quizzes_of(course):
-        parts.append(f"$CATEGORY: Locks and Quorums/{group.title.replace('/', '//')}")
+        category = _name(group.title).replace("/", "//")
+        parts.append(f"$CATEGORY: Locks and Quorums/{category}")
         for item in group.items:
             # Moodle reads tags from a comment, and can draw a random question by tag.
             tag = f"// [tag:topic-{item.topic}]"
-            start = f"::{_escape(item.title)}::{_html(item.stem)}{{"
+            start = f"::{_escape(_name(item.title))}::{_html(item.stem)}{{"
             lines = [tag, start + "#" * bool(item.number), *_answers(item)]
             parts.append("\n".join([*lines, f"####{_html(item.explanation)}", "}"]))
     return ("\n\n".join(parts) + "\n").encode()

@@ -1,7 +1,9 @@
 """Import the deck with Anki's own library."""
 
 import sys
+from copy import copy
 from dataclasses import replace
+from html import unescape
 
 import pytest
 
@@ -157,3 +159,23 @@ def test_a_new_card_is_older_than_its_first_record(tmp_path):
 
     assert unrecorded["A1"] == recorded["A1"]
     assert unrecorded["A2"].modified == UNRECORDED < recorded["A2"].modified
+
+
+def test_ankis_own_markup_stays_text(course, load, collection):
+    text = r"[sound:a.mp3] [latex]x[/latex] [$]y[/$] [anki:tts lang=en]z[/anki:tts]"
+    item = items_of(course)[0]
+    edited = copy(course)
+    edited.questions = dict(course.questions)
+    edited.questions[item.id] = replace(
+        course.questions[item.id], stem=f"`{text} \\(w\\)`"
+    )
+    edited.titles = dict.fromkeys(course.titles, "std::mutex")
+
+    card = load(edited)[item.id]
+
+    assert text in unescape(card.question())
+    assert "\\(" not in card.question()
+    assert not card.question_av_tags()
+    assert (
+        max(each.name.count("::") for each in collection.decks.all_names_and_ids()) == 1
+    )

@@ -3,6 +3,8 @@
 import json
 import os
 import subprocess
+from copy import copy
+from dataclasses import replace
 
 import pytest
 from building import NODE, ROOT
@@ -64,3 +66,18 @@ def test_every_question_comes_back_with_its_answers_and_feedback(course, papers)
                 (each["text"]["text"], each["feedback"]["text"])
                 for each in read["choices"]
             ] == [(each.text, each.feedback) for each in item.choices]
+
+
+def test_a_tag_in_a_name_stays_text(course):
+    edited = copy(course)
+    edited.titles = dict.fromkeys(course.titles, "List<T>")
+    edited.questions = {
+        id: replace(each, objective="Use Lock<T>")
+        for id, each in course.questions.items()
+    }
+
+    text = gift_file(edited).decode()
+
+    assert "<T>" not in text
+    assert "List&lt;T&gt;" in text
+    assert "Lock&lt;T&gt;" in text
