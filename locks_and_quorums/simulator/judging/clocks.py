@@ -1,16 +1,15 @@
 """Notice when the `time` fields of events disagree with the order of the events.
 
-The order decides the verdict, because clients' clocks can be skewed. But a history
-whose order is an accident of how its file was assembled would get a wrong one.
+Clients' clocks can be skewed, but the order can be an accident of how a file was
+assembled. Only an index says which to trust.
 """
 
 from contextlib import suppress
 from datetime import UTC, datetime
-from itertools import groupby
 from math import inf
 from typing import Any, NamedTuple
 
-from .history import HistoryError, shorten
+from .history import shorten
 
 NO_TIME = (None, -1)  # Jepsen writes -1 for an event that has none
 
@@ -19,7 +18,6 @@ class Span(NamedTuple):
     """An operation's positions in the text, and its times by the client's clock."""
 
     where: str
-    process: str
     call: int
     ret: float  # infinite if it never returned
     call_time: float
@@ -36,45 +34,35 @@ def read_time(value: Any) -> float | None:
 
 
 def unreadable_time(where: str, value: Any) -> str:
-    """Return the warning for a time that `read_time` couldn't read."""
+    """Describe a time that `read_time` couldn't read."""
     return (
         f"the time {shorten(repr(value), 40)} can't be read ({where}), so nothing "
-        "checked that the events are in order. Write times as unquoted numbers, or "
+        "shows that the events are in order. Write times as unquoted numbers, or "
         "like 2027-01-04T09:00:00+01:00."
     )
 
 
-def compare_clocks(spans: list[Span], is_indexed: bool) -> list[str]:
-    """Return warnings, or raise HistoryError for client logs joined end to end."""
+def first_disagreement(spans: list[Span]) -> str:
+    """Return where the times and the order first differ on what overlaps, or ""."""
     events = sorted(
         [(span.call, True, span) for span in spans]
         + [(span.ret, False, span) for span in spans if span.ret != inf]
     )
-    # The latest times among the operations that have begun, and those that have ended.
-    any_call = ended_call = ended_ret = -inf
-    first_doubt = reversed_span = None
+    latest_call = latest_ret = -inf
     for _, is_call, span in events:
+        if span.call_time < latest_ret if is_call else span.ret_time < latest_call:
+            return span.where
         if is_call:
-            any_call = max(any_call, span.call_time)
-            disagrees = span.call_time < ended_ret
-            if span.ret_time < ended_call:
-                reversed_span = reversed_span or span
+            latest_call = max(latest_call, span.call_time)
         else:
-            ended_call = max(ended_call, span.call_time)
-            ended_ret = max(ended_ret, span.ret_time)
-            disagrees = span.ret_time < any_call
-        if disagrees:
-            first_doubt = first_doubt or span
-    runs = [process for process, _ in groupby(span.process for *_, span in events)]
-    if reversed_span and not is_indexed and len(runs) == len(set(runs)):
-        raise HistoryError(
-            f"{reversed_span.where}: by its time, this operation ended before an "
-            "earlier one in the file began, as if the clients' logs were joined end to "
-            "end; sort the events by time, or remove the times if the order is right"
-        )
-    if first_doubt is None:
-        return []
-    return [
-        f"the times disagree with the order of the events ({first_doubt.where}). "
-        "This verdict follows the order, so sort by time if the clocks are right."
-    ]
+            latest_ret = max(latest_ret, span.ret_time)
+    return ""
+
+
+def depends_on_the_order(where: str) -> str:
+    """Say why there is no verdict, and how to get one."""
+    return (
+        f"{where}: the times disagree with the order of the events, as when logs are "
+        "joined end to end, and the verdict may depend on which is right. Sort the "
+        "events by time, or remove the times if the order is right"
+    )

@@ -9,7 +9,14 @@ from collections.abc import Iterable, Iterator
 from math import inf
 from typing import Any, NamedTuple, NoReturn
 
-from .clocks import NO_TIME, Span, compare_clocks, read_time, unreadable_time
+from .clocks import (
+    NO_TIME,
+    Span,
+    depends_on_the_order,
+    first_disagreement,
+    read_time,
+    unreadable_time,
+)
 from .edn import Map
 from .events import Record
 from .history import HistoryError, Operation, shorten
@@ -36,12 +43,54 @@ class Event(NamedTuple):
         raise HistoryError(f"{self.where}: process {shorten(self.process)} {problem}")
 
 
-def read_jepsen(
-    records: Iterable[Record], skipped: Counter[str], warnings: list[str] | None = None
-) -> Histories:
-    """Return the operations by key, and count in `skipped` what has no effect."""
+Pairs = list[tuple[Event, Event | None]]
+
+
+class Reading(NamedTuple):
+    """The operations by key, and by their times too if those may be the true order."""
+
+    histories: Histories
+    warnings: tuple[str, ...] = ()
+    by_time: Histories | None = None
+    disagreement: str = ""  # where it begins
+
+
+def read_jepsen(records: Iterable[Record], skipped: Counter[str]) -> Reading:
+    """Read the operations, and count in `skipped` what has no effect."""
     doubts: list[str] = []
     pairs = _pairs(_client_events(records, skipped, doubts))
+    histories = _histories(pairs, skipped)
+    where = first_disagreement(list(_spans(pairs)))
+    warning = f"the times disagree with the order of the events ({where}). "
+    if all(call.is_indexed for call, _ in pairs):
+        doubts += [f"{warning}This verdict follows their :index."] * bool(where)
+        return Reading(histories, tuple(doubts))
+    if doubts:
+        raise HistoryError(doubts[0].rstrip("."))
+    if not where:
+        return Reading(histories)
+    by_time = _histories(_in_time(pairs, where), Counter())
+    return Reading(histories, (f"{warning}Both give this verdict.",), by_time, where)
+
+
+def _in_time(pairs: Pairs, where: str) -> Pairs:
+    """Put each event's time, as a rank, in place of its position."""
+    times = {event.time for pair in pairs for event in pair if event}
+    ranks = {
+        time: n for n, time in enumerate(sorted(t for t in times if t is not None))
+    }
+
+    def timed(event: Event) -> Event:
+        if event.time is not None:
+            return event._replace(position=ranks[event.time])
+        if event.kind in ("invoke", "ok"):
+            raise HistoryError(depends_on_the_order(where))
+        return event
+
+    return [(timed(call), end and timed(end)) for call, end in pairs]
+
+
+def _histories(pairs: Pairs, skipped: Counter[str]) -> Histories:
     independent = _has_independent_keys([call for call, _ in pairs])
     histories: Histories = {}
     for call, end in pairs:
@@ -58,24 +107,21 @@ def read_jepsen(
     if None in histories and len(histories) > 1:
         keyless = next(call for call, _ in pairs if call.key is None)
         keyless.reject("gives no key, but other operations do")
-    doubts += compare_clocks(list(_spans(pairs)), all(c.is_indexed for c, _ in pairs))
-    if warnings is not None:
-        warnings += doubts
     return histories
 
 
-def _spans(pairs: list[tuple[Event, Event | None]]) -> Iterator[Span]:
+def _spans(pairs: Pairs) -> Iterator[Span]:
     for call, end in pairs:
         if call.time is None or (end and end.kind == "fail"):
             continue
         ret = ret_time = inf
         if end and end.kind == "ok" and end.time is not None:
             ret, ret_time = end.position, end.time
-        yield Span(call.where, call.process, call.position, ret, call.time, ret_time)
+        yield Span(call.where, call.position, ret, call.time, ret_time)
 
 
 def _time(where: str, value: Any, doubts: list[str]) -> float | None:
-    """Read a time, and warn about the first one that is unreadable."""
+    """Read a time, and note the first one that is unreadable."""
     time = read_time(value)
     if time is None and value not in NO_TIME and not doubts:
         doubts.append(unreadable_time(where, value))
@@ -128,8 +174,8 @@ def _name(value: Any) -> str:
     return str(value).removeprefix(":")
 
 
-def _pairs(events: Iterable[Event]) -> list[tuple[Event, Event | None]]:
-    pairs: list[tuple[Event, Event | None]] = []
+def _pairs(events: Iterable[Event]) -> Pairs:
+    pairs: Pairs = []
     running: dict[str, int] = {}
     for event in events:
         place = running.pop(event.process, None)

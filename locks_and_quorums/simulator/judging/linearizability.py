@@ -5,8 +5,10 @@ from collections import deque
 from collections.abc import Iterable, Sequence
 from typing import Any
 
+from .appends import JoinedAppends
 from .hints import Hints
 from .history import HistoryError, Operation, in_order
+from .models import KeyValue
 from .ordering import Search
 from .verdict import Verdict
 
@@ -55,7 +57,11 @@ def check_parts(
         limit = BASE_LIMIT + LIMIT_PER_OPERATION * operations
     if limit < 1:
         raise ValueError(f"limit={limit}: give the number of states, at least 1")
-    searches = [Search(Hints(part, model)) for part, model in parts]
+    joined = [JoinedAppends(p) if type(m) is KeyValue else None for p, m in parts]
+    searches = [
+        Search(Hints(appends.operations if appends else part, model))
+        for (part, model), appends in zip(parts, joined, strict=True)
+    ]
     wrong = _take_turns(searches, limit)
     states = sum(search.states for search in searches)
     covered = ", ".join(
@@ -65,10 +71,14 @@ def check_parts(
             _count(states, "state"),
         ]
     )
+    orders = [
+        appends.expand(search.order_so_far()) if appends else search.order_so_far()
+        for search, appends in zip(searches, joined, strict=True)
+    ]
     if wrong is not None:
-        verdict = Verdict(False, wrong.verdict.order, wrong.verdict.stuck, covered)
-        return verdict, searches.index(wrong)
-    order = _merged([search.order_so_far() for search in searches])
+        place = searches.index(wrong)
+        return Verdict(False, orders[place], wrong.verdict.stuck, covered), place
+    order = _merged(orders)
     if all(search.verdict is not None for search in searches):
         return Verdict(True, order, None, covered), 0
     mend = "raise it, or check a shorter history"

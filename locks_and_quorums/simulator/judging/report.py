@@ -1,16 +1,19 @@
 """Check a history given as text, and return the verdict as a value."""
 
 from collections.abc import Mapping
+from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from math import isfinite
 from typing import Any, Literal
 
+from .clocks import depends_on_the_order
 from .edn import Boolean, LongInteger, Map
 from .history import HistoryError, Operation, in_order, shorten
 from .linearizability import check_parts
 from .pasted import ParsedHistory, parse_history
 from .reason import counterexample
-from .workloads import choose_model
+from .verdict import Verdict
+from .workloads import Histories, choose_model
 
 Status = Literal["linearizable", "not linearizable", "undecided", "bad input"]
 EXCERPT = 12  # operations
@@ -68,11 +71,11 @@ def check_history(
 
 def check_parsed(parsed: ParsedHistory, *, limit: int | None = None) -> HistoryReport:
     """Check and explain a parsed history. Raise HistoryError if it is malformed."""
-    # A client can't overlap with itself, not even on different keys.
-    count = len(in_order(op for ops in parsed.histories.values() for op in ops))
-    keys = list(parsed.histories)
-    parts = [choose_model(in_order(parsed.histories[k]), parsed.initial) for k in keys]
+    keys, parts = list(parsed.histories), _parts(parsed.histories, parsed.initial)
     verdict, place = check_parts(parts, limit)
+    if parsed.by_time and verdict.ok is not None:
+        _require_the_same_by_time(parsed, verdict, limit)
+    count = sum(len(history) for history, _ in parts)
     report = HistoryReport(
         "linearizable", "Linearizable.", count, len(keys), dict(parsed.skipped)
     )
@@ -92,9 +95,26 @@ def check_parsed(parsed: ParsedHistory, *, limit: int | None = None) -> HistoryR
             "Undecided: the search hit its limit. Raise it, or check a shorter run."
         )
         report = replace(report, status="undecided", message=message, order=())
-    notes = "".join(f" Warning: {warning}" for warning in parsed.warnings)
+    warnings = () if verdict.ok is None else parsed.warnings
+    notes = "".join(f" Warning: {warning}" for warning in warnings)
     message = report.message + notes + _note(report.skipped)
-    return replace(report, message=message, warnings=parsed.warnings)
+    return replace(report, message=message, warnings=warnings)
+
+
+def _parts(histories: Histories, initial: Any) -> list[tuple[list[Operation], Any]]:
+    # A client can't overlap with itself, not even on different keys.
+    in_order(op for ops in histories.values() for op in ops)
+    return [choose_model(in_order(ops), initial) for ops in histories.values()]
+
+
+def _require_the_same_by_time(
+    parsed: ParsedHistory, verdict: Verdict, limit: int | None
+) -> None:
+    with suppress(HistoryError):  # a client's own clock went backward
+        other, _ = check_parts(_parts(parsed.by_time or {}, parsed.initial), limit)
+        if other.ok == verdict.ok:
+            return
+    raise HistoryError(depends_on_the_order(parsed.disagreement))
 
 
 def _explain(

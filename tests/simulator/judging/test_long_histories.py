@@ -48,7 +48,8 @@ def test_memory_grows_linearly(workload):
 
 def test_large_states_count_toward_the_limit():
     appends = [
-        Operation("ann", "append", ("k", "x" * 1_000), None, n, n) for n in range(500)
+        Operation(n % 2, "append", ("k", "x" * 1_000), None, n, n + 1)
+        for n in range(500)
     ]
 
     assert check_linearizable(appends, KeyValue(), limit=5_000).ok is None
@@ -106,3 +107,29 @@ def test_shrinking_never_invents_a_violation(kind):
 
 def test_the_benchmark_runs():
     assert measure("register", 100, valid=False).megabytes > 1
+
+
+@pytest.mark.parametrize("clients", [1, 3])
+def test_appends_that_follow_each_other_take_linear_memory(clients):
+    def check(count, ending=""):
+        step = 1 + (clients > 1)  # only one client's own times may touch
+        history = [
+            Operation(
+                n % clients, "append", ("k", f"x {n} y"), None, step * n, step * n + 1
+            )
+            for n in range(count)
+        ]
+        whole = "".join(each.args[1] for each in history) + ending
+        history.append(Operation(0, "get", ("k",), whole, 9 * count, 9 * count))
+        tracemalloc.start()
+        verdict = check_linearizable(history, KeyValue())
+        peak = tracemalloc.get_traced_memory()[1]
+        tracemalloc.stop()
+        assert verdict.order[:count] == history[:count]
+        return verdict.ok, peak
+
+    (_, small), (ok, large) = check(2_500), check(10_000)
+
+    assert ok is True
+    assert large < 6 * small
+    assert check(10_000, "lost")[0] is False

@@ -186,11 +186,17 @@ def test_logs_joined_end_to_end_get_no_verdict(clock):
     ("text", "status"),
     [
         (events(*READ, *WRITE, indexed=True), "linearizable"),
-        (events(READ[0], *WRITE, READ[1]), "linearizable"),
-        (events(*WRITE, (1, "invoke", 15), READ[1]), "not linearizable"),
+        (
+            events(*WRITE, READ[0], (2, "invoke", 5), (2, "ok", 6), READ[1]),
+            "not linearizable",
+        ),
+        (
+            events(READ[0], WRITE[0], (1, "ok", 9), WRITE[1], clock=lambda t: t % 25),
+            "linearizable",
+        ),
     ],
 )
-def test_other_disagreements_with_the_times_get_a_warning(text, status):
+def test_a_disagreement_that_cannot_change_the_verdict_gets_a_warning(text, status):
     report = check_history(text)
 
     assert report.status == status
@@ -199,13 +205,52 @@ def test_other_disagreements_with_the_times_get_a_warning(text, status):
 
 
 @pytest.mark.parametrize(
+    "rows",
+    [
+        (READ[0], *WRITE, READ[1]),
+        (*WRITE, (1, "invoke", 15), READ[1]),
+        ((2, "invoke", 1), (2, "ok", 2), *READ, (2, "invoke", 3), (2, "ok", 4), *WRITE),
+        (*READ, *WRITE, (2, "invoke", None), (2, "ok", None)),
+    ],
+)
+def test_a_disagreement_that_can_change_the_verdict_gets_none(rows):
+    report = check_history(events(*rows))
+
+    assert report.status == "bad input"
+    assert "Sort the events by time" in report.message
+
+
+@pytest.mark.parametrize(
+    "prefix",
+    [
+        "2027-01-04 09:00:00,0{}{{GMT}}\tINFO\t[jepsen worker 0] jepsen.util: ",
+        "INFO [2027-01-04 09:00:{},000] jepsen worker 0 - jepsen.print ",
+        "INFO [09:00:{}] worker 0 - jepsen.util ",
+    ],
+)
+def test_a_logs_timestamps_are_compared_too(prefix):
+    def log(*rows):
+        operations = ":write 1", ":read nil"
+        return "\n".join(
+            f"{prefix.format(t)}{p} :{kind} {operations[p]}" for p, kind, t in rows
+        )
+
+    assert check_history(log(*READ, *WRITE)).status == "bad input"
+    assert check_history(log(*WRITE, *READ)).status == "not linearizable"
+    jittered = log((1, "invoke", 10), (0, "invoke", 21), (1, "ok", 20), (0, "ok", 22))
+    assert check_history(jittered).status == "linearizable"
+
+
+@pytest.mark.parametrize(
     "time", ["{}", "09:00:{}", "2027-01-04 09:00:{} CET", "2027-13-04T09:00:{}Z"]
 )
-def test_times_that_cannot_be_read_get_one_warning(time):
-    (warning,) = check_history(events(*READ, *WRITE, clock=time.format)).warnings
+def test_times_that_cannot_be_read_need_an_index(time):
+    report = check_history(events(*READ, *WRITE, clock=time.format))
 
-    assert time.format(30) in warning
-    assert "line 1" in warning
+    assert report.status == "bad input"
+    assert time.format(30) in report.message
+    assert "line 1" in report.message
+    assert check_history(events(*READ, *WRITE, clock=time.format, indexed=True))
 
 
 @pytest.mark.parametrize("time", [None, -1])
