@@ -11,7 +11,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from contextlib import contextmanager
 from typing import Any
 
-from .steps import REDIS, Inconclusive, Step, short
+from .steps import Inconclusive, Step, short
 
 STALE_INVARIANT = (
     "The invariant sent `{}` once, but not when the same order ran again, so it "
@@ -38,7 +38,7 @@ class Caches:
     def assumptions(self) -> list[str]:
         """Name a read that seemed harmless, although a view may hide its tables."""
         reads = [*self._of_invariant, *self._of_callers]
-        texts = [read.text for read in reads if read.server != REDIS]
+        texts = [read.text for read in reads if not read.is_in_redis]
         return [ASSUMED.format(short(text, 80)) for text in texts[:1]]
 
     def is_new(self, reads: Sequence[Step]) -> bool:
@@ -59,13 +59,13 @@ class Caches:
     def require_fresh_invariant(self, changed: Iterable[str]) -> None:
         """Raise Inconclusive, unless it keeps only tables that no run has changed."""
         for read in self._of_invariant:
-            if self._went_silent or read.server == REDIS or _names(read, changed):
+            if self._went_silent or read.is_in_redis or _names(read, changed):
                 raise Inconclusive(STALE_INVARIANT.format(short(read.text, 100)))
 
     def require_fresh_callers(self, changed: Iterable[str]) -> None:
         """Do the same for the callers, whose ORM may keep its own metadata."""
         for read in self._of_callers:
-            if read.server != REDIS and _names(read, changed):
+            if not read.is_in_redis and _names(read, changed):
                 text = short(read.text, 100)
                 raise Inconclusive(STALE_CALLER.format(read.caller, text))
 

@@ -6,7 +6,7 @@ from .options import Options
 from .result import Result
 from .run import Run, describe
 from .shortcuts import Shortcuts
-from .steps import short
+from .steps import Inconclusive, short
 
 MAX_REPLIES = 4
 BLIND_SPOTS = (
@@ -25,6 +25,16 @@ NO_READS = (
     "The invariant sent no request to the servers, so it judged only the replies and "
     "what was already in memory."
 )
+UNDIVIDED = (
+    "No order failed, but that is no pass. {} Send those statements one at a time, or "
+    "pass `whole_batches=True` to check only the orders around them."
+)
+BYPASSED = (
+    "A caller used `{}` as a superuser, to whom its row-level security doesn't apply, "
+    "so this isn't how your app runs. Create its role along with the tables "
+    "(`CREATE ROLE app LOGIN`, and its grants), and have it log in under that name, "
+    "with the same password."
+)
 
 
 @dataclass
@@ -41,7 +51,9 @@ class Coverage:
     shortcuts: Shortcuts = field(default_factory=Shortcuts)
 
     def add(self, run: Run) -> None:
-        """Take in a finished run."""
+        """Take in a finished run, unless it ran with rights that the app lacks."""
+        if run.shortcuts.bypassed:
+            raise Inconclusive(BYPASSED.format(run.shortcuts.bypassed))
         self.reached |= {caller.name for caller in run.callers if caller.steps}
         self.shortcuts.update(run.shortcuts)
         self.waited |= run.polled or any(step.waits for step in run.steps)
@@ -51,6 +63,12 @@ class Coverage:
                 raised = type(caller.reply).__name__ * caller.raised
                 reply = raised or short(describe(caller.reply, False), 60)
                 self.replies += [reply] * (reply not in self.replies)
+
+    def require_divided_batches(self, options: Options) -> None:
+        """Raise Inconclusive if orders within the bounds were left out."""
+        can_interrupt = len(options.callers) > 1 or options.fault_budget
+        if self.shortcuts.undivided and can_interrupt and not options.whole_batches:
+            raise Inconclusive(UNDIVIDED.format(self.shortcuts.undivided))
 
     def passed(self, options: Options, orders: int) -> Result:
         """Return a pass that states its bounds.

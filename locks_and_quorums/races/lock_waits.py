@@ -44,8 +44,11 @@ class LockWaits:
 
     def is_blocked(self, pid: int) -> bool:
         """Return whether a process has yet to be granted its lock."""
-        query = "SELECT WHERE cardinality(pg_blocking_pids(%s)) > 0"
-        return bool(self._connection.execute(query, [pid]).rowcount)
+        return self.finds("SELECT WHERE cardinality(pg_blocking_pids(%s)) > 0", pid)
+
+    def finds(self, query: str, value: object) -> bool:
+        """Return whether a query has any rows."""
+        return bool(self._connection.execute(query, [value]).rowcount)
 
     def advisory(self) -> set[tuple[Any, ...]]:
         """Return the advisory locks that are held, each with its process first."""

@@ -26,6 +26,7 @@ class Options:
     setup: Function | None = None
     allow: type[BaseException] | tuple[type[BaseException], ...] = ()
     schedule: str | None = None
+    whole_batches: bool = False
     limit: int = 10_000
     timeout: float = 10
 

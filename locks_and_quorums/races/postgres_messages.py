@@ -57,9 +57,9 @@ def encode_startup(version: bytes, options: dict[str, str]) -> bytes:
     return (len(body) + 4).to_bytes(4) + body
 
 
-def error(text: str) -> Message:
-    """Return an internal error, which no application retries."""
-    return Message(b"E", b"SERROR\0VERROR\0CXX000\0M" + text.encode() + b"\0\0")
+def error(text: str, severity: str = "ERROR", code: str = "XX000") -> Message:
+    """Return an error. The default is an internal one, which no application retries."""
+    return Message(b"E", f"S{severity}\0V{severity}\0C{code}\0M{text}\0\0".encode())
 
 
 def error_in(reply: Sequence[Message]) -> str:

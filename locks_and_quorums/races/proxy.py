@@ -7,13 +7,13 @@ from collections.abc import Callable
 from contextlib import suppress
 from typing import TYPE_CHECKING
 
+from .ports import HOST
 from .steps import OwnFailure, Step, own_work
 from .subscriptions import Subscription, Subscriptions
 
 if TYPE_CHECKING:
     from .run import Run
 
-HOST = "127.0.0.1"
 CRASHED = "Race crashed this caller, so the request was not sent."
 TLS = "TLS (leave out sslmode=require, and use redis:// instead of rediss://)"
 TLS_HANDSHAKE = b"\x16"
@@ -23,8 +23,11 @@ POLL_SECONDS = 0.01
 class Proxy:
     """Forwards connections to one server. During a run, requests wait for a turn."""
 
-    def __init__(self, target: int, link: "type[Link]") -> None:
-        self.target, self._link = target, link
+    def __init__(
+        self, name: str, target: int, link: "type[Link]", socket: str = ""
+    ) -> None:
+        """`socket` is a way to the server on port `target` that needs no password."""
+        self.name, self.target, self._link, self.socket = name, target, link, socket
         self.run: Run | None = None
         self.overheard: list[Step] | None = None  # the invariant's requests
         self.stale_read = ""  # the first statement that ran on an old snapshot
@@ -36,19 +39,12 @@ class Proxy:
 
     async def open(self) -> None:
         """Listen on a free port, which becomes `port`."""
-        self._listeners = [await asyncio.start_server(self._accept, HOST, 0)]
-        self.port: int = self._listeners[0].sockets[0].getsockname()[1]
-
-    async def listen_on(self, host: str) -> None:
-        """Listen on `port` at another loopback address too."""
-        self._listeners.append(
-            await asyncio.start_server(self._accept, host, self.port)
-        )
+        self._listener = await asyncio.start_server(self._accept, HOST, 0)
+        self.port: int = self._listener.sockets[0].getsockname()[1]
 
     async def close(self) -> None:
         """Stop listening, and end every connection."""
-        for listener in self._listeners:
-            listener.close()
+        self._listener.close()
         for task in self._tasks:
             task.cancel()
         await asyncio.gather(*self._tasks, return_exceptions=True)
@@ -122,8 +118,10 @@ class Link(ABC):
 
     async def _serve(self) -> None:
         with own_work("connection to the server"):
-            self.from_server, self.to_server = await asyncio.open_connection(
-                HOST, self.proxy.target
+            self.from_server, self.to_server = await (
+                asyncio.open_unix_connection(self.proxy.socket)
+                if self.proxy.socket
+                else asyncio.open_connection(HOST, self.proxy.target)
             )
         try:
             with suppress(OSError, EOFError):

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from .proxy import CRASHED, POLL_SECONDS, TLS, TLS_HANDSHAKE, Link, Proxy
-from .steps import REDIS, Crashed, OwnFailure, Request, short
+from .steps import Crashed, OwnFailure, Request, short
 from .subscriptions import Subscription
 
 # Drivers send these when they like, and they touch no key.
@@ -86,7 +86,7 @@ class RedisLink(Link):
     ) -> bytes:
         if "UN" not in name:
             for channel in channels:
-                self.subscribe(Subscription(name, channel))
+                self.subscribe(Subscription(name, channel, self.proxy.name))
         elif self.proxy.run:
             # rq unsubscribes and only then tells its listening thread to stop. If that
             # thread gets the reply in between, it sleeps for a minute.
@@ -110,7 +110,9 @@ class RedisLink(Link):
             answered |= not kind.endswith(b"message")
             if kind.endswith(b"unsubscribe"):
                 command = text_of(kind).upper().replace("UN", "")
-                self.subscriptions.discard(Subscription(command, value[1]))
+                self.subscriptions.discard(
+                    Subscription(command, value[1], self.proxy.name)
+                )
 
     async def _block(self, data: bytes, name: str) -> bytes:
         """Wait for a reply, unless the client leaves, so that it takes no data."""
@@ -139,7 +141,7 @@ class RedisLink(Link):
             return await self._take_turn(data, name, commands)
         reply = (await self._exchange(data))[0]
         if not reply.startswith(b"-NOSCRIPT"):
-            self.proxy.overhear(REDIS, name, _text(commands))
+            self.proxy.overhear(self.proxy.name, name, _text(commands))
         return reply
 
     async def _pass_on(self, data: bytes, name: str, words: list[bytes]) -> bytes:
@@ -163,7 +165,9 @@ class RedisLink(Link):
     ) -> bytes:
         assert self.proxy.run is not None
         keys = tuple(word for words in commands for word in words[1:])
-        request = Request(REDIS, name, _text(commands), True, keys, self._database)
+        request = Request(
+            self.proxy.name, name, _text(commands), True, keys, self._database
+        )
         run = self.proxy.run
         try:
             step = await run.turn(self, request)

@@ -14,7 +14,7 @@ from locks_and_quorums.figures.scenes import (
     sequence_diagram,
 )
 
-from .steps import POSTGRES, REDIS, Step, short
+from .steps import Step, short
 
 MAX_DRAWN = 40  # steps; a longer failure has only its list
 
@@ -46,7 +46,7 @@ class Result(Report):
     def diagram(self) -> Drawing | None:
         """Draw the failing run, unless it has too many steps or participants."""
         names = [name for step in self.events for name in (step.caller, step.server)]
-        servers = [name for name in (POSTGRES, REDIS) if name in names]
+        servers = sorted(set(names) - {"", *self.replies})
         callers = [name for name in self.replies if name in names]
         drawn = [each for pair in enumerate(self.events, 1) for each in _draw(*pair)]
         if len(self.events) > MAX_DRAWN:

@@ -1,24 +1,24 @@
 """The throwaway servers behind their proxies, each started when it's first needed."""
 
 import asyncio
+import os
 import threading
 from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager
-from typing import TypeVar
 
 from psycopg.sql import SQL, Identifier
 
 from locks_and_quorums.servers.clock import RealTimeLoop
-from locks_and_quorums.servers.environment import settings_aside
+from locks_and_quorums.servers.password import PASSWORD
 from locks_and_quorums.servers.postgres import PostgresCluster
 from locks_and_quorums.servers.redis_nodes import RedisNodes
-from locks_and_quorums.servers.sandbox import Sandbox
 
 from .garbage import COLLECTOR
+from .guard import Guard
 from .lock_waits import LockWaits
-from .ports import OPEN_PORTS, starting_a_server
+from .ports import HOST, OWN_PORTS, OWN_SOCKETS, starting_a_server
 from .postgres_link import PostgresLink
-from .proxy import HOST, Link, Proxy
+from .proxy import Proxy
 from .redis_link import RedisLink
 from .sessions import Sessions
 from .snapshots import PostgresSnapshot, RedisSnapshot
@@ -31,7 +31,6 @@ LATE = (
     "{} was first used during the check, when it's too late to save that "
     "server's data. Use it once before you call `check`."
 )
-AnySandbox = TypeVar("AnySandbox", bound=Sandbox)
 
 
 @contextmanager
@@ -54,15 +53,16 @@ class Servers:
     """Everything that `cleanup` ends. The proxies and the scheduler share `loop`."""
 
     lock_waits: LockWaits
-    keys: RedisSnapshot
 
-    def __init__(self, cleanup: ExitStack) -> None:
-        self._cleanup = cleanup
+    def __init__(self, cleanup: ExitStack, guard: Guard) -> None:
+        self._cleanup, self.guard = cleanup, guard
         cleanup.enter_context(COLLECTOR.running())
         self.loop = cleanup.enter_context(background_loop())
         self.proxies: dict[str, Proxy] = {}
         self.notes: set[str] = set()  # that every verdict has to include
-        self.hides_settings = True  # such as PGOPTIONS, while the servers run
+        self.keys: dict[str, RedisSnapshot] = {}  # during a check
+        self.has_row_security = False
+        self.hides_redis_settings = True  # such as REDIS_URL, while the servers run
         self._saved, self._refusal = False, ""
 
     @property
@@ -74,23 +74,46 @@ class Servers:
         """Start PostgreSQL if it isn't running, and return its proxy's address."""
         if POSTGRES not in self.proxies:
             self._refuse_if_late("`race.postgres_url`")
-            with starting_a_server(), settings_aside("PG"):
-                self.postgres = self._start(PostgresCluster()).leader
+            cluster = PostgresCluster()
+            cluster.sockets = "."  # the data directory, which no other user can enter
+            options = os.environ.get("PGOPTIONS")
+            with starting_a_server():
+                self.postgres = self._cleanup.enter_context(cluster).leader
                 self.postgres.address += f" {NO_DEFAULTS}"
                 self.postgres.set(**SETTINGS)
                 self.lock_waits = LockWaits(self.postgres)
+            if options:  # unlike the other variables, it says how the app's SQL runs
+                os.environ["PGOPTIONS"] = options
             self._cleanup.callback(self.lock_waits.close)
-            self._open(POSTGRES, self.postgres.port, PostgresLink)
-        return f"postgresql://postgres@{HOST}:{self.proxies[POSTGRES].port}/postgres"
+            port, folder = self.postgres.port, self.postgres.process.directory
+            socket = f"{folder}/data/.s.PGSQL.{port}"
+            self._open(Proxy(POSTGRES, port, PostgresLink, socket))
+        port = self.proxies[POSTGRES].port
+        return f"postgresql://postgres:{PASSWORD}@{HOST}:{port}/postgres"
 
-    def redis_url(self) -> str:
-        """Start Redis if it isn't running, and return its proxy's address."""
-        if REDIS not in self.proxies:
-            self._refuse_if_late("`race.redis_url`")
+    def redis_url(self, name: str = REDIS) -> str:
+        """Start a Redis server if it isn't running, and return its proxy's address."""
+        if name not in self.proxies:
+            if name == REDIS:
+                self._refuse_if_late("`race.redis_url`")
+            nodes = RedisNodes()
+            if not self.hides_redis_settings:
+                nodes.foreign_settings = ()
             with starting_a_server():
-                server = self._start(RedisNodes())[0]
-            self._open(REDIS, server.port, RedisLink)
-        return f"redis://{HOST}:{self.proxies[REDIS].port}"
+                port = self._cleanup.enter_context(nodes)[0].port
+            self._open(proxy := Proxy(name, port, RedisLink))
+            if self._saved:  # the app's second server joins the check, still empty
+                first = self.proxies[REDIS]
+                proxy.run, proxy.overheard = first.run, first.overheard
+                proxy.subscriptions = first.subscriptions
+                self._check_cleanup.callback(setattr, proxy, "subscriptions", None)
+                self._save_keys(proxy)
+        return f"redis://:{PASSWORD}@{HOST}:{self.proxies[name].port}"
+
+    @property
+    def redis_proxies(self) -> list[Proxy]:
+        """Return the proxy of each Redis server that is running."""
+        return [proxy for name, proxy in self.proxies.items() if name != POSTGRES]
 
     def create_database(self, name: str) -> None:
         """Create a database, unless it exists."""
@@ -102,18 +125,22 @@ class Servers:
     def save(
         self, timeout: float, cleanup: ExitStack
     ) -> list[PostgresSnapshot | RedisSnapshot]:
-        """Take a snapshot of each server that is running, and start no other."""
+        """Take a snapshot of each running server. A later one joins the list."""
         self._saved, self._refusal = True, ""
         cleanup.callback(setattr, self, "_saved", False)
         for proxy in self.proxies.values():
             proxy.failure = ""
-        snapshots: list[PostgresSnapshot | RedisSnapshot] = []
+        self._check_cleanup = cleanup
+        self._snapshots: list[PostgresSnapshot | RedisSnapshot] = []
         if POSTGRES in self.proxies:
-            snapshots.append(PostgresSnapshot(self.postgres, timeout, cleanup))
-        if REDIS in self.proxies:
-            self.keys = RedisSnapshot(self.proxies[REDIS].target, cleanup)
-            snapshots.append(self.keys)
-        return snapshots
+            self._snapshots.append(PostgresSnapshot(self.postgres, timeout, cleanup))
+        for proxy in self.redis_proxies:
+            self._save_keys(proxy)
+        return self._snapshots
+
+    def _save_keys(self, proxy: Proxy) -> None:
+        self.keys[proxy.name] = RedisSnapshot(proxy.target, self._check_cleanup)
+        self._snapshots.append(self.keys[proxy.name])
 
     def sessions(self, timeout: float) -> Sessions | None:
         """Start to follow PostgreSQL's connections, if it's running."""
@@ -122,8 +149,7 @@ class Servers:
 
     def subscriptions(self, cleanup: ExitStack) -> Subscriptions:
         """Start to follow the subscriptions that clients have, and those they add."""
-        ports = {name: proxy.target for name, proxy in self.proxies.items()}
-        subscriptions = Subscriptions(ports, cleanup)
+        subscriptions = Subscriptions(lambda name: self.proxies[name].target, cleanup)
         for proxy in self.proxies.values():
             proxy.subscriptions = subscriptions
             cleanup.callback(setattr, proxy, "subscriptions", None)
@@ -159,24 +185,21 @@ class Servers:
                 if proxy.failure:
                     raise Inconclusive(proxy.failure)
 
-    def _start(self, sandbox: AnySandbox) -> AnySandbox:
-        if not self.hides_settings:
-            sandbox.foreign_settings = ()
-        self._cleanup.enter_context(sandbox)
-        return sandbox
-
     def _refuse_if_late(self, name: str) -> None:
         if self._saved:
             self._refusal = LATE.format(name)
             raise RuntimeError(self._refusal)
 
-    def _open(self, name: str, target: int, link: type[Link]) -> None:
-        proxy, loop = Proxy(target, link), self.loop
+    def _open(self, proxy: Proxy) -> None:
+        loop = self.loop
         asyncio.run_coroutine_threadsafe(proxy.open(), loop).result()
+        ports = {str(proxy.target), str(proxy.port)}
+        sockets = {proxy.socket, f"./{os.path.basename(proxy.socket)}"}  # its own name
+        for own, added in (OWN_PORTS, ports), (OWN_SOCKETS, sockets):
+            own.update(added)
+            self._cleanup.callback(own.difference_update, added)
         self._cleanup.callback(
             lambda: asyncio.run_coroutine_threadsafe(proxy.close(), loop).result()
         )
-        self.proxies[name] = proxy
-        ports = {str(target), str(proxy.port)}
-        OPEN_PORTS.update(ports)
-        self._cleanup.callback(OPEN_PORTS.difference_update, ports)
+        # A new dict, because the scheduler's thread may be going through the old one.
+        self.proxies = self.proxies | {proxy.name: proxy}

@@ -15,6 +15,7 @@ class Shortcuts:
         self._forced: dict[str, str] = {}
         self._batches: dict[str, str] = {}
         self.timed_out = False
+        self.bypassed = ""
 
     def held(self, caller: str, request: str) -> None:
         """Note that a caller was kept from going on."""
@@ -46,12 +47,7 @@ class Shortcuts:
         """Note what a step decided without a choice."""
         if step.batch:
             self._batches.setdefault(step.batch, f"`{short(step.batch, 80)}`")
-        if step.deferred_trigger:
-            self._omitted["trigger"] = (
-                "A caller wrote to a table that has a deferrable trigger. If deferred, "
-                "it runs inside the commit, which is one step, so Race can't see two "
-                "transactions that both pass the trigger's check before either commits."
-            )
+        self.bypassed = self.bypassed or step.bypassed
         if step.answer == DEADLOCK:
             self._omitted["deadlock"] = (
                 "A deadlock's victim was always the caller that closed it, but "
@@ -74,12 +70,15 @@ class Shortcuts:
     @property
     def sentences(self) -> list[str]:
         """Return all that a pass has to admit."""
-        sentences = [*self._omitted.values(), *self.forced]
-        if names := list(self._batches.values()):
-            more = " and others" if len(names) > MAX_BATCHES else ""
-            sentences.append(
-                "Race couldn't divide a batch, a procedure or a statement and its "
-                "commit into steps, so it can't see a race or a deadlock inside "
-                f"{', '.join(names[:MAX_BATCHES])}{more}."
-            )
-        return sentences
+        return [*self._omitted.values(), *self.forced, *filter(None, [self.undivided])]
+
+    @property
+    def undivided(self) -> str:
+        """Return a sentence on the requests that held several steps, if any did."""
+        names = list(self._batches.values())
+        more = " and others" if len(names) > MAX_BATCHES else ""
+        return (
+            "Race couldn't divide a batch, a procedure or a statement and its commit "
+            "into steps, so it can't see a race or a deadlock inside "
+            f"{', '.join(names[:MAX_BATCHES])}{more}."
+        ) * bool(names)

@@ -61,8 +61,13 @@ class Step:
     fault: str = ""
     wrote: bool = False
     waits: bool = False
+    bypassed: str = ""  # a table whose row-level security didn't apply to it
     batch: str = ""  # its SQL, if other callers could really have acted in the middle
-    deferred_trigger: bool = False  # it commits, and may run one
+
+    @property
+    def is_in_redis(self) -> bool:
+        """Return whether it went to any of the Redis servers."""
+        return self.server.startswith(REDIS)
 
 
 @dataclass(frozen=True)
@@ -75,6 +80,7 @@ class Choice:
     preempts: bool = False  # it interrupts a caller that could have continued
     key: bytes = field(default=b"", compare=False)  # that expires; it may be random
     database: int = field(default=0, compare=False)  # of that key
+    server: str = field(default="", compare=False)  # of that database
 
     def __str__(self) -> str:
         suffix = START if self.kind == START else self.fault

@@ -5,13 +5,17 @@ nothing as long as no message is sent. Race subscribes to the same channels unti
 check ends, because a caller may stop listening before a paused one gets to publish.
 """
 
+from collections.abc import Callable
 from contextlib import ExitStack
 from typing import Any, NamedTuple
 
 import psycopg
 import redis
 
-from .steps import POSTGRES, REDIS, Inconclusive, own_work, short
+from locks_and_quorums.servers.password import PASSWORD
+
+from .ports import HOST
+from .steps import POSTGRES, Inconclusive, own_work, short
 
 PUBLISHED = (
     "A run published a message to `{}`, which a client had subscribed to. Race can't "
@@ -28,36 +32,37 @@ class Subscription(NamedTuple):
 
     command: str
     channel: bytes  # for LISTEN, as it's written in SQL
-    database: str = ""
+    place: str  # the PostgreSQL database, or the Redis server
 
 
 class Subscriptions:
     """Race's own copies of the clients' subscriptions, during one check."""
 
-    def __init__(self, ports: dict[str, int], cleanup: ExitStack) -> None:
-        self._ports, self._cleanup = ports, cleanup
+    def __init__(self, port_of: Callable[[str], int], cleanup: ExitStack) -> None:
+        self._port_of, self._cleanup = port_of, cleanup
         self._listeners: dict[str, psycopg.Connection[Any]] = {}
-        self._subscriber: Any = None
+        self._subscribers: dict[str, Any] = {}
         self._heard: set[str] = set()
 
     @property
     def in_redis(self) -> bool:
         """Return whether Redis counts Race among its subscribers."""
-        return self._subscriber is not None
+        return bool(self._subscribers)
 
     @own_work("copy of a subscription")
     def add(self, subscription: Subscription) -> None:
         """Subscribe too, and return once that has taken effect."""
-        command, channel, database = subscription
+        command, channel, place = subscription
         if command == "LISTEN":
-            self._listener(database).execute(b"LISTEN " + channel)
+            self._listener(place).execute(b"LISTEN " + channel)
             return
-        if not self._subscriber:
-            connection: Any = redis.Connection
-            self._subscriber = connection("127.0.0.1", self._ports[REDIS], **RESP_2)
-            self._cleanup.callback(self._subscriber.disconnect)
-        self._subscriber.send_command(command, channel)
-        self._read_redis()
+        if place not in self._subscribers:
+            kind: Any = redis.Connection
+            new = kind(HOST, self._port_of(place), password=PASSWORD, **RESP_2)
+            self._subscribers[place] = new
+            self._cleanup.callback(new.disconnect)
+        self._subscribers[place].send_command(command, channel)
+        self._read_redis(self._subscribers[place])
 
     def forget(self) -> None:
         """Discard what was published between two runs."""
@@ -73,8 +78,8 @@ class Subscriptions:
     def _listener(self, database: str) -> psycopg.Connection[Any]:
         if database not in self._listeners:
             listener = psycopg.connect(
-                f"host=127.0.0.1 port={self._ports[POSTGRES]} user=postgres "
-                f"{NO_DEFAULTS}",
+                f"host={HOST} port={self._port_of(POSTGRES)} user=postgres "
+                f"password={PASSWORD} {NO_DEFAULTS}",
                 dbname=database,
                 autocommit=True,
             )
@@ -86,11 +91,11 @@ class Subscriptions:
         """Make a round trip, whose reply comes after every earlier message."""
         for listener in self._listeners.values():
             listener.execute("SELECT")
-        if self._subscriber:
-            self._read_redis()
+        for subscriber in self._subscribers.values():
+            self._read_redis(subscriber)
 
-    def _read_redis(self) -> None:
-        self._subscriber.send_command("PING")
-        while (reply := self._subscriber.read_response())[0] != b"pong":
+    def _read_redis(self, subscriber: Any) -> None:
+        subscriber.send_command("PING")
+        while (reply := subscriber.read_response())[0] != b"pong":
             if reply[0].endswith(b"message"):
                 self._heard.add(reply[-2].decode(errors="backslashreplace"))

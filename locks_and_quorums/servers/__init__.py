@@ -15,6 +15,7 @@ _HOMES = {
     "RedisNodes": "redis_nodes",
     "EtcdCluster": "etcd",
     "LinkProxy": "links",
+    "PASSWORD": "password",
     "MissingServer": "binaries",
     "ServerDied": "process",
     "run_patiently": "patient_clock",

@@ -8,6 +8,8 @@ import os
 import threading
 from contextlib import contextmanager
 
+from .password import VARIABLES
+
 # What the variables of PostgreSQL, etcd, Redis and Valkey begin with.
 PREFIXES = ("PG", "ETCD", "REDIS", "VALKEY")
 
@@ -66,4 +68,4 @@ def for_a_server(directory):
         for name, value in os.environ.items()
         if not name.startswith(PREFIXES)
     }
-    return shielded | {"LC_ALL": "C", "HOME": str(directory)}
+    return shielded | VARIABLES | {"LC_ALL": "C", "HOME": str(directory)}

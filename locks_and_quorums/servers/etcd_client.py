@@ -64,8 +64,8 @@ class EtcdClient:
         return reply.get("succeeded", False)
 
     def lease(self, seconds):
-        """Return the id of a lease that ends by itself after `seconds`, from 1."""
-        whole_number("seconds", seconds, least=1)
+        """Return the id of a lease that ends by itself after `seconds`, from 2."""
+        whole_number("seconds", seconds, least=2)  # etcd would round 1 up, silently
         return int(self.call("lease/grant", TTL=seconds)["ID"])
 
     def keep_alive(self, lease):

@@ -1,6 +1,6 @@
 """PgBouncer in transaction mode, in front of one PostgreSQL server."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from pathlib import Path
 from typing import Any
 
@@ -8,6 +8,7 @@ import psycopg
 from psycopg.rows import dict_row
 
 from .binaries import MissingServer, binary
+from .password import PASSWORD
 from .processes import server_user
 from .sandbox import Sandbox
 from .waiting import wait_until
@@ -50,15 +51,15 @@ def is_installed() -> bool:
 class PgBouncer(Sandbox):
     """A pooler on `port` for every database of the server on the port `target`.
 
-    `passwords` has each user's password, and must include the administrator, postgres.
+    `users` must include the administrator, postgres. All have the labs' password.
     """
 
     foreign_settings = ("PG",)  # type: ignore[assignment]
     server_name = "PgBouncer server"
 
-    def __init__(self, target: int, passwords: Mapping[str, str]) -> None:
+    def __init__(self, target: int, users: Sequence[str]) -> None:
         super().__init__()  # type: ignore[no-untyped-call]
-        self.target, self.passwords = target, passwords
+        self.target, self.users = target, users
 
     @property
     def configuration(self) -> Path:
@@ -67,9 +68,8 @@ class PgBouncer(Sandbox):
 
     @property
     def console_url(self) -> str:
-        """The address of the admin console."""
-        login = f"postgres:{self.passwords['postgres']}"
-        return f"postgresql://{login}@127.0.0.1:{self.port}/pgbouncer"
+        """The address of the admin console, without its password."""
+        return f"postgresql://postgres@127.0.0.1:{self.port}/pgbouncer"
 
     def open(self) -> None:
         """Start the pooler and wait until its console answers."""
@@ -78,11 +78,9 @@ class PgBouncer(Sandbox):
     def _start(self, ports: Sequence[int]) -> None:
         (self.port,) = ports
         folder = self.configuration.parent
-        folder.mkdir(exist_ok=True)
+        folder.mkdir(0o700, exist_ok=True)
         users = folder / "userlist.txt"
-        users.write_text(
-            "".join(f'"{user}" "{word}"\n' for user, word in self.passwords.items())
-        )
+        users.write_text("".join(f'"{user}" "{PASSWORD}"\n' for user in self.users))
         self._configure()
         # PgBouncer refuses to run as root, so another user may have to read these.
         for file in (users, self.configuration):
@@ -115,7 +113,11 @@ class PgBouncer(Sandbox):
     def command(self, command: str) -> list[dict[str, Any]]:
         """Run a command on the admin console, and return its rows."""
         with psycopg.connect(
-            self.console_url, autocommit=True, row_factory=dict_row, connect_timeout=5
+            self.console_url,
+            password=PASSWORD,
+            autocommit=True,
+            row_factory=dict_row,
+            connect_timeout=5,
         ) as console:
             result = console.execute(command.encode())
             return result.fetchall() if result.description else []

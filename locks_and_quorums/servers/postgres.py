@@ -5,7 +5,8 @@ import shutil
 from . import postgres_reset
 from .arguments import text, whole_number
 from .links import LinkProxy
-from .postgres_programs import initdb, programs, within_reach
+from .password import PASSWORD
+from .postgres_programs import PASSWORD_FILE, initdb, programs, within_reach
 from .postgres_replica import PostgresReplica
 from .postgres_server import PostgresServer
 from .processes import server_user
@@ -36,6 +37,7 @@ class PostgresCluster(Sandbox):
     """
 
     foreign_settings = ("PG",)
+    sockets = ""  # the folder of the leader's Unix socket, which asks for no password
 
     server_name = "PostgreSQL server"
     terminal_client = TerminalClient.PSQL
@@ -99,8 +101,9 @@ class PostgresCluster(Sandbox):
         folder = programs(self._oldest)
         if server_user():
             folder = within_reach(folder, self.directory)
+        self.private_file(PASSWORD_FILE, PASSWORD, server_user())
         self.run("leader", initdb(folder), user=server_user())
-        self._leader = PostgresServer(self, folder, "leader", ports[0])
+        self._leader = PostgresServer(self, folder, "leader", ports[0], self.sockets)
         for number, port in enumerate(ports[1:], start=1):
             link = LinkProxy(ports[0])
             self._links.append(link)

@@ -6,12 +6,12 @@ import stat
 from .binaries import binary
 
 OLDEST = (14,)  # the first with pg_get_wal_replay_pause_state
+PASSWORD_FILE = "password"  # in the sandbox's directory
 PACKAGES = "site-packages"  # where an environment keeps its wheels
 
 # Fixed for a server's life; what a lab changes goes through `set` (ALTER SYSTEM).
 SETTINGS = {
     "listen_addresses": "127.0.0.1",
-    "unix_socket_directories": "",
     "max_prepared_transactions": "10",  # PREPARE TRANSACTION is off by default
     "max_wal_senders": "20",
     # A killed process loses nothing that the kernel holds; only a power cut would.
@@ -56,9 +56,10 @@ def within_reach(folder, directory):
     return directory / folder.relative_to(wheel.parent)
 
 
-def postgres(folder, port):
+def postgres(folder, port, sockets=""):
     """Return the command of a server whose files are in its directory's `data`."""
     command = [folder / "postgres", "-D", "data", "-p", port]
+    command += ["-c", f"unix_socket_directories={sockets}"]
     for setting, value in SETTINGS.items():
         command += ["-c", f"{setting}={value}"]
     return command
@@ -66,7 +67,9 @@ def postgres(folder, port):
 
 def initdb(folder):
     """Return the command that makes the files of a new server, for user postgres."""
-    command = [folder / "initdb", "-D", "data", "-U", "postgres", "-A", "trust"]
+    command = [folder / "initdb", "-D", "data", "-U", "postgres"]
+    command += ["--auth-host=scram-sha-256", "--auth-local=trust"]
+    command += [f"--pwfile=../{PASSWORD_FILE}"]
     command += ["--no-locale", "--encoding=UTF8", "--wal-segsize=1", "--no-sync"]
     return command
 

@@ -6,6 +6,7 @@ import subprocess
 import psycopg
 from psycopg.sql import SQL, Identifier, Literal
 
+from .password import PASSWORD
 from .postgres_call import unfinished
 from .postgres_programs import postgres
 from .postgres_write import PostgresWrite
@@ -20,18 +21,17 @@ class PostgresServer:
     paused alone would still answer in the sessions that are open.
     """
 
-    def __init__(self, sandbox, programs, name, port):
+    def __init__(self, sandbox, programs, name, port, sockets=""):
         """Start the server whose files are in the sandbox's directory of that name.
 
         `programs` is the folder of PostgreSQL's programs.
         """
         self.name, self.port = name, port
         self.address = (
-            # (with a password at hand, libpq reads no ~/.pgpass)
-            f"host=127.0.0.1 port={port} user=postgres dbname=postgres password=none "
-            "sslmode=disable gssencmode=disable connect_timeout=5"
+            f"host=127.0.0.1 port={port} user=postgres dbname=postgres "
+            f"password={PASSWORD} sslmode=disable gssencmode=disable connect_timeout=5"
         )
-        command = postgres(programs, port)
+        command = postgres(programs, port, sockets)
         self.process = sandbox.start(name, command, user=server_user())
         self._until_ready()
 

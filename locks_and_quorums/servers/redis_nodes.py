@@ -6,7 +6,7 @@ from contextlib import nullcontext
 from .arguments import whole_number
 from .links import LinkProxy
 from .redis_reset import Baseline
-from .redis_server import RedisServer, command, program
+from .redis_server import LOGIN, LOGIN_FILE, RedisServer, command, program
 from .reset_failure import advising_a_new_start
 from .sandbox import Sandbox, TerminalClient
 from .waiting import wait_until
@@ -121,6 +121,7 @@ class RedisNodes(Sandbox):
         self._close_link()
         self._servers = []
         path = program()
+        self.private_file(LOGIN_FILE, LOGIN)
         for number, port in enumerate(ports):
             master_port = None
             if self.replica and number == 1:

@@ -7,9 +7,12 @@ from redis.retry import Retry
 
 from .arguments import time_limit
 from .binaries import binary
+from .password import PASSWORD
 from .waiting import wait_until
 
 OLDEST = (5,)  # the first with the word "replica"
+LOGIN_FILE = "redis-login.conf"  # in the sandbox's directory
+LOGIN = f"requirepass {PASSWORD}\nmasterauth {PASSWORD}\n"
 
 
 def program():
@@ -21,6 +24,7 @@ def program():
 def command(program, port, persist=False, master_port=None, appendfsync="always"):
     """Return the command of a server; a replica is told its master's port."""
     words = [program, "--port", port, "--bind", "127.0.0.1", "--save", ""]
+    words += ["--include", f"../{LOGIN_FILE}"]
     words += ["--appendonly", "yes" if persist else "no"]
     words += ["--appendfsync", appendfsync]
     # By a file: the other way waits for more replicas, five seconds.
@@ -48,6 +52,7 @@ class RedisServer:
         return Redis(
             host="127.0.0.1",  # "localhost" may be ::1, where another may listen
             port=self.port,
+            password=PASSWORD,
             socket_timeout=timeout,
             socket_connect_timeout=timeout,
             retry=Retry(NoBackoff(), 0),

@@ -131,6 +131,15 @@ class Sandbox:
         self.processes[name] = process
         return process
 
+    def private_file(self, name: str, content: str, user: str | None = None) -> None:
+        """Write a file beside the servers' folders that only their user can read."""
+        path = Path(self.directory, name)
+        path.unlink(missing_ok=True)
+        path.touch(0o600)
+        path.write_text(content)
+        if user:
+            shutil.chown(path, user)
+
     def refuse_unless_open(self):
         """Raise RuntimeError when there are no servers, before and after the block."""
         if not self._block:

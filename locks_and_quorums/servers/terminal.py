@@ -7,6 +7,7 @@ from typing import Any, NamedTuple, Protocol, runtime_checkable
 
 from .binaries import MissingServer, binary
 from .etcd_member import control_program
+from .password import PASSWORD
 from .postgres_programs import programs
 from .sandbox import TerminalClient
 
@@ -56,7 +57,7 @@ def postgres(cluster: Any, names: Sequence[str] = ()) -> list[Connection]:
     names = names or [server.name for server in servers]
     for name, server in zip(names, servers, strict=True):
         options = f"-h 127.0.0.1 -p {server.port} -U postgres -d postgres"
-        command = f"{shlex.quote(psql or 'psql')} {options}"
+        command = f"PGPASSWORD={PASSWORD} {shlex.quote(psql or 'psql')} {options}"
         found.append(Connection(f"PostgreSQL ({name}):", command))
     return found
 
@@ -73,7 +74,8 @@ def redis(
         names = [f"server {n + 1} of {len(nodes)}" for n in range(len(nodes))]
     for name, node in zip(names, nodes, strict=True):
         label = f"Redis ({name}):" if len(nodes) > 1 else "Redis:"
-        found.append(Connection(label, f"{shlex.quote(str(program))} -p {node.port}"))
+        command = f"REDISCLI_AUTH={PASSWORD} {shlex.quote(str(program))} -p {node.port}"
+        found.append(Connection(label, command))
     return found
 
 

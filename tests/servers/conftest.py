@@ -13,6 +13,7 @@ import pytest
 from harness.kernel_ports import hold_kernel_ports
 from lab_reruns import add_reruns
 
+from locks_and_quorums.servers import PASSWORD
 from locks_and_quorums.servers.binaries import MissingServer
 from locks_and_quorums.servers.processes import server_user
 from locks_and_quorums.servers.sandbox import Sandbox
@@ -114,13 +115,14 @@ def initdb_once():
 
     PostgreSQL's own tests do the same. The labs' notebooks run it for every server.
     """
-    from locks_and_quorums.servers.postgres_programs import initdb
+    from locks_and_quorums.servers.postgres_programs import PASSWORD_FILE, initdb
 
     with Sandbox() as templates, pytest.MonkeyPatch.context() as patch:
 
         @cache
         def copy_of_template(programs):
             name = f"template_{len(templates.processes)}"
+            templates.private_file(PASSWORD_FILE, PASSWORD, server_user())
             templates.run(name, initdb(programs), user=server_user())
             return ["cp", "-a", templates.directory / name / "data", "data"]
 

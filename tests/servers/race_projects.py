@@ -1,15 +1,12 @@
 """Two small shops, whose payments are safe only if LOCK is set."""
 
 import os
-import re
 import subprocess
 import sys
 
 from building import ROOT
 
 PLUGIN = "-plocks_and_quorums.races.plugin"
-MANUAL = (ROOT / "docs/races.md").read_text("utf-8")
-WHOLE_SUITE = re.search(r"`(pytest_plugins = .+?)`", MANUAL)[1] + "\n"
 DJANGO = {
     "mysite/settings.py": """
 import os
@@ -79,6 +76,8 @@ def run_pytest(folder, files, *arguments, **environment):
     for name, code in files.items():
         (folder / name).parent.mkdir(parents=True, exist_ok=True)
         (folder / name).write_text(code)
+    if not any("pytest_plugins" in code for code in files.values()):
+        arguments = PLUGIN, *arguments
     # The course's own plugins, such as nbval, would only slow the start.
     environment |= {"PYTHONPATH": str(ROOT), "PYTEST_DISABLE_PLUGIN_AUTOLOAD": "1"}
     return subprocess.run(

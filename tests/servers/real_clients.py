@@ -10,6 +10,7 @@ import redis.asyncio
 from locks_and_quorums.designs import DeadlockDetectedError
 from locks_and_quorums.designs.store import Raised
 from locks_and_quorums.designs.values import Record
+from locks_and_quorums.servers import PASSWORD
 
 NEVER = 10**7  # a time to live that only the schedule ends
 
@@ -112,7 +113,12 @@ async def read_redis(admin):
 class RealRedis:
     def __init__(self, model, port, number):
         self.model = model
-        self.address = {"host": "127.0.0.1", "port": port, "db": number}
+        self.address = {
+            "host": "127.0.0.1",
+            "port": port,
+            "password": PASSWORD,
+            "db": number,
+        }
         self.admin = self._client()
 
     def _client(self):
@@ -175,7 +181,7 @@ class RealPostgres:
             port=self.port,
             user="postgres",
             database="postgres",
-            password="none",
+            password=PASSWORD,
             ssl=False,
             server_settings=settings,
         )

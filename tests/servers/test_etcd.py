@@ -70,7 +70,7 @@ def test_a_lease_takes_its_keys_with_it(whole):
 
 def test_a_lease_ends_by_itself(whole):
     client = whole.client(1)
-    client.put("leased", "ann", lease=client.lease(1))
+    client.put("leased", "ann", lease=client.lease(2))
     wait_until(lambda: client.get("leased") is None, "the lease to end", deadline=20)
 
 

@@ -7,9 +7,11 @@ from weakref import WeakSet
 
 import pytest
 
-from ..proxy import HOST
+from locks_and_quorums.servers.password import PASSWORD
+
+from ..live_objects import optional
+from ..ports import HOST, is_throwaway
 from ..steps import POSTGRES
-from .live_objects import optional
 from .redirections import Redirections
 from .stand_ins import ABOUT_THE_SERVER, StandIns
 
@@ -22,14 +24,32 @@ IN_A_TRANSACTION = (
 
 
 class Connections:
-    """Does nothing unless Django's settings are loaded."""
+    """Does nothing until Django's settings are loaded."""
 
     def __init__(
-        self, stand_ins: StandIns, log: Redirections, cleanup: ExitStack
+        self,
+        stand_ins: StandIns,
+        log: Redirections,
+        patch: pytest.MonkeyPatch,
+        cleanup: ExitStack,
     ) -> None:
+        self._stand_ins, self._log, self._cleanup = stand_ins, log, cleanup
         self._opened: WeakSet[Any] = WeakSet()
-        if (connections := _connections()) is None:
+        self._is_redirected = False
+        if apps := optional("django.apps"):
+            import_models = apps.AppConfig.import_models
+
+            def redirecting_first(app: Any) -> None:
+                self.redirect()  # since models and `ready` may use the database
+                import_models(app)
+
+            patch.setattr(apps.AppConfig, "import_models", redirecting_first)
+
+    def redirect(self) -> None:
+        """Change every alias, once."""
+        if self._is_redirected or (connections := _connections()) is None:
             return
+        self._is_redirected, stand_ins, log = True, self._stand_ins, self._log
         names: dict[object, str] = {}
         for alias in connections:
             old = connections[alias]
@@ -41,15 +61,17 @@ class Connections:
             name = names.setdefault(key, f"django_{alias}")
             if old.vendor == "postgresql":
                 host, port, database = (old.settings_dict[key] for key in PLACE)
-                own = f"{POSTGRES} {stand_ins.address(POSTGRES, database, host, port)}"
+                own = f"{POSTGRES} {stand_ins.address(POSTGRES, host, port)}/{database}"
+                if is_throwaway(host, port):
+                    own = f"a redirected URL's {database}"
             else:
                 own = f"{old.settings_dict['ENGINE']} {old.settings_dict['NAME']}"
-                log.swapped(alias, old.settings_dict["ENGINE"])
+                log.require_declared_swap(alias, old.settings_dict["ENGINE"])
             log.redirected(f"Django `{alias}`", own, f"{name} on {POSTGRES}")
-            _redirect(connections, alias, name, stand_ins.postgres_port())
+            _redirect(connections, alias, name, stand_ins.postgres_port(name))
         created = optional("django.db.backends.signals").connection_created
         created.connect(self._note)
-        cleanup.callback(created.disconnect, self._note)
+        self._cleanup.callback(created.disconnect, self._note)
 
     def close_idle(self) -> None:
         """Close other threads' connections, which stay open when a thread ends."""
@@ -98,9 +120,14 @@ def _redirect(connections: Any, alias: str, name: str, port: int) -> None:
         }
     else:
         old.settings_dict, options = dict(settings), {}
-        settings["ENGINE"] = "django.db.backends.postgresql"
+        settings.update(ENGINE="django.db.backends.postgresql", USER="")
+        if old.vendor == "mysql" and (
+            level := settings["OPTIONS"].get("isolation_level")
+        ):
+            level = level.replace(" ", r"\ ")
+            options["options"] = f"-c default_transaction_isolation={level}"
         del connections[alias]
-    settings.update(NAME=name, HOST=HOST, PORT=port, USER="postgres", PASSWORD="")
+    settings.update(NAME=name, HOST=HOST, PORT=port, PASSWORD=PASSWORD)
     settings["OPTIONS"] = options
     unset = dict.fromkeys(["NAME", "TEMPLATE", "COLLATION", "CHARSET"])
     settings["TEST"] = settings["TEST"] | unset

@@ -1,4 +1,4 @@
-"""Point SQLAlchemy's PostgreSQL engines at the throwaway server, old and new ones."""
+"""Point SQLAlchemy's PostgreSQL engines at the throwaway server."""
 
 import asyncio
 from contextlib import ExitStack
@@ -8,10 +8,10 @@ from weakref import WeakSet
 from sqlalchemy import event
 from sqlalchemy.engine import Engine
 
-from ..ports import is_throwaway
-from ..proxy import HOST
-from ..steps import POSTGRES
-from .live_objects import instances_of, is_running
+from locks_and_quorums.servers.password import PASSWORD
+
+from ..live_objects import is_running
+from ..ports import HOST, is_throwaway
 from .stand_ins import ABOUT_THE_SERVER, StandIns
 
 
@@ -30,10 +30,6 @@ class Engines:
         for name, listener in listeners.items():
             event.listen(Engine, name, listener)
             cleanup.callback(event.remove, Engine, name, listener)
-        for engine in instances_of(Engine):
-            if engine.dialect.name == "postgresql":
-                # The loop of an async connection is gone, so it can only be dropped.
-                engine.dispose(close=not engine.dialect.is_async)
 
     def close_idle(self) -> None:
         """Empty the pools, which also frees an async one for another event loop."""
@@ -58,18 +54,19 @@ class Engines:
         for name in options.keys() - {"host", "port", "user"}:
             if ABOUT_THE_SERVER.fullmatch(name):
                 options.pop(name, None)
+        options["password"] = PASSWORD
 
     def _change_address(self, dialect: Any, options: dict[str, Any]) -> None:
         host, port = options.get("host"), options.get("port")
         database = options.get("dbname") or options.get("database") or "postgres"
-        stand_in = self._stand_ins.replace("SQLAlchemy", POSTGRES, database, host, port)
+        stand_in = self._stand_ins.replace("SQLAlchemy", database, host, port)
         if stand_in != database:
             # psycopg 3 knows only the first, and asyncpg and pg8000 only the second.
             is_libpq = dialect.driver.startswith("psycopg")
             options.pop("database", None)
             options["dbname" if is_libpq else "database"] = stand_in
         port = self._stand_ins.postgres_port(stand_in)
-        options.update(host=HOST, port=port, user="postgres")
+        options.update(host=HOST, port=port, user=options.get("user") or "postgres")
 
     def _note(self, connection: Any, *_: object) -> None:
         dialect = connection.dialect

@@ -1,58 +1,56 @@
-"""List what was redirected in pytest's output, and warn where that changes a test."""
+"""The plugin's settings, and its list in pytest's output of what was redirected."""
 
-import warnings
 from typing import Any
 
 import pytest
 
-SWAP, SERVERS = "race_swap_backend", "race_multiple_servers"
+from ..guard import refuse
+
+SWAP, SERVERS, PERMIT = "race_swap_backend", "race_multiple_servers", "race_permit"
 SWAPPED = (
-    "Django's database `{}` is configured for {}, but the tests ran on PostgreSQL. "
-    f"Race tests need that, so for them, pass `-o {SWAP}=true` or put that setting in "
-    "pytest's configuration. Run tests of your own backend without the plugin."
+    "Django's database `{}` is configured for {}, and Race runs only on PostgreSQL, "
+    "where your code can behave differently. If it's PostgreSQL that you deploy on, "
+    f"pass `-o {SWAP}=true`, or put `{SWAP} = true` in pytest's configuration."
 )
-ABOUT_A_MERGE = (
-    f"Pass `-o {SERVERS}=separate` to keep them apart, or `-o {SERVERS}=merge` if you "
-    "want that. Either setting can go in pytest's configuration."
+SEPARATE = (
+    "Separate servers stayed separate. If one is another's replica, or the same server "
+    f"under another name, pass `-o {SERVERS}=merge`"
 )
-
-
-class RedirectionWarning(UserWarning):
-    """Tests ran against something that behaves differently from what they named."""
 
 
 def add_settings(parser: pytest.Parser) -> None:
     """Declare the settings that a project can put in pytest's configuration."""
     parser.addini(
         SWAP,
-        "don't warn when Race runs a Django project's other backend on PostgreSQL",
+        "let Race run a Django project's other backend on PostgreSQL",
         type="bool",
         default=False,
     )
     parser.addini(
-        SERVERS,
-        "`merge` or `separate` two servers' databases of one name (default: merge, "
-        "with a warning)",
+        SERVERS, "`merge` servers, or keep them `separate`", default="separate"
+    )
+    parser.addini(
+        PERMIT, "what race tests may reach, one on each line", type="linelist"
     )
 
 
 class Redirections:
-    """A pytest plugin of its own, because xdist's controller has no servers."""
+    """A pytest plugin of its own, because xdist's controller outlives its servers."""
 
     def __init__(self, config: pytest.Config) -> None:
         self._config = config
         self._lines: set[str] = set()
-        self._warnings: set[str] = set()
+        self.permits: list[str] = config.getini(PERMIT)
         try:
             self._wants_swap = config.getini(SWAP)
         except ValueError:
             raise pytest.UsageError(f"{SWAP} must be true or false") from None
-        self._servers = config.getini(SERVERS)
-        if self._servers not in ("", "merge", "separate"):
+        servers = config.getini(SERVERS)
+        if servers not in ("merge", "separate"):
             raise pytest.UsageError(
-                f"{SERVERS} must be merge or separate, not {self._servers!r}"
+                f"{SERVERS} must be merge or separate, not {servers!r}"
             )
-        self.keeps_servers_apart: bool = self._servers == "separate"
+        self.merges_servers: bool = servers == "merge"
 
     def add(self, line: str) -> None:
         """List a line once."""
@@ -62,41 +60,20 @@ class Redirections:
         """List a client, its own database, and the one that it used instead."""
         self.add(f"{client}: {old} -> database {database}")
 
-    def swapped(self, alias: str, backend: str) -> None:
-        """Warn that a Django database changed its backend."""
+    def require_declared_swap(self, alias: str, backend: str) -> None:
+        """Refuse to change a Django database's backend, unless the project says so."""
         if not self._wants_swap:
-            self._warnings.add(SWAPPED.format(alias, backend))
-
-    def merged(self, sentence: str) -> None:
-        """Warn that two servers became one."""
-        if not self._servers:
-            self._warnings.add(f"{sentence} {ABOUT_A_MERGE}")
+            refuse(SWAPPED.format(alias, backend))
 
     @pytest.hookimpl(optionalhook=True)
     def pytest_testnodedown(self, node: Any) -> None:
         """Take over an xdist worker's lines. One that crashed has sent none."""
-        lines, messages = getattr(node, "workeroutput", {}).get(__name__, ((), ()))
-        self._lines.update(lines)
-        self._warnings.update(messages)
+        self._lines.update(getattr(node, "workeroutput", {}).get(__name__, ()))
 
     def pytest_sessionfinish(self) -> None:
-        """Record the warnings, or send everything to xdist's controller."""
+        """Send the lines to xdist's controller."""
         if (output := getattr(self._config, "workeroutput", None)) is not None:
-            output[__name__] = sorted(self._lines), sorted(self._warnings)
-            return
-        for text in sorted(self._warnings):
-            # `warnings.warn` would fail a suite that has `filterwarnings = error`.
-            message = warnings.WarningMessage(
-                RedirectionWarning(text), RedirectionWarning, "Race", 0, line=""
-            )
-            self._config.hook.pytest_warning_recorded.call_historic(
-                kwargs={
-                    "warning_message": message,
-                    "when": "runtest",
-                    "nodeid": "",
-                    "location": None,
-                }
-            )
+            output[__name__] = sorted(self._lines)
 
     def pytest_terminal_summary(self, terminalreporter: Any) -> None:
         """List the redirections, even with `-q`."""

@@ -14,10 +14,10 @@ import pytest
 import redis
 import redis.asyncio
 
-from ..ports import is_throwaway
-from ..proxy import HOST
-from ..steps import REDIS
-from .live_objects import is_running
+from locks_and_quorums.servers.password import PASSWORD
+
+from ..live_objects import is_running
+from ..ports import HOST, is_throwaway
 from .redis_fakes import is_fake, try_out, try_out_async
 from .stand_ins import ABOUT_THE_SERVER, StandIns
 
@@ -40,6 +40,8 @@ class RedisPools:
         self._used: WeakSet[Any] = WeakSet()
         self._redirected: WeakSet[Any] = WeakSet()
         for client in CLIENTS:
+            send = self._watching(client.Connection.send_packed_command)
+            patch.setattr(client.Connection, "send_packed_command", send)
             for pool in client.ConnectionPool, client.BlockingConnectionPool:
                 patch.setattr(
                     pool, "get_connection", self._wrap(pool.get_connection, client)
@@ -59,14 +61,14 @@ class RedisPools:
     def _wrap(self, original: Callable[..., Any], client: Any) -> Callable[..., Any]:
         def get_connection(pool: Any, *arguments: Any, **options: Any) -> Any:
             if _is_unknown(pool, client):
-                try_out(pool.connection_class, self._redirected_options(pool))
+                try_out(pool.connection_class, self._trial_options(pool))
             self._prepare(pool, client)
             return original(pool, *arguments, **options)
 
         async def get_async(pool: Any, *arguments: Any, **options: Any) -> Any:
             if _is_unknown(pool, client):
                 kind = pool.connection_class
-                await try_out_async(kind, self._redirected_options(pool))
+                await try_out_async(kind, self._trial_options(pool))
             self._prepare(pool, client)
             return await original(pool, *arguments, **options)
 
@@ -84,40 +86,39 @@ class RedisPools:
     def _redirect(self, pool: Any, client: Any) -> None:
         old = pool.connection_kwargs
         host, port = old.get("path") or old.get("host"), old.get("port")
-        options = self._redirected_options
         if not is_throwaway(host, port):
-            database = old.get("db") or 0
-            number = self._stand_ins.replace("redis-py", REDIS, database, host, port)
-            pool.connection_kwargs = options(pool) | {"db": int(number)}
-        elif pool in self._redirected or str(port) != str(self._stand_ins.redis_port()):
+            port = self._stand_ins.redis_port(
+                "redis-py", old.get("db") or 0, host, port
+            )
+        elif pool in self._redirected:
             return
-        else:  # made from a redirected URL, with options for the project's own server
-            pool.connection_kwargs = options(pool) | _accepted_login(old)
+        # Even one that is made from a redirected URL has options for its own server.
+        pool.connection_kwargs = _options_for(pool, port)
+        if (user := old.get("username")) and self._stand_ins.admit(user, port):
+            pool.connection_kwargs["username"] = user
         self._redirected.add(pool)
         if _needs_tls_or_a_path(pool, client):
             pool.connection_class = client.Connection
         pool.reset()  # forgets the connections that it already has
 
-    def _redirected_options(self, pool: Any) -> dict[str, Any]:
-        old = pool.connection_kwargs
-        kept = {k: v for k, v in old.items() if not ABOUT_THE_SERVER.fullmatch(k)}
-        return kept | {"host": HOST, "port": self._stand_ins.redis_port()}
+    def _trial_options(self, pool: Any) -> dict[str, Any]:
+        return _options_for(pool, self._stand_ins.first_redis_port())
+
+    def _watching(self, send: Callable[..., Any]) -> Callable[..., Any]:
+        """A client may have taken a fake connection from its pool before the check."""
+
+        def checked(connection: Any, *arguments: Any, **options: Any) -> Any:
+            if is_fake(type(connection)):
+                self._check_fake()
+            return send(connection, *arguments, **options)
+
+        return checked
 
 
-def _accepted_login(options: dict[str, Any]) -> dict[str, Any]:
-    """Keep a user that a test has created on the throwaway server."""
-    login = {k: options[k] for k in ("username", "password") if options.get(k)}
-    if login:
-        connection: Any = CLIENTS[0].Connection(
-            host=HOST, port=options["port"], **login
-        )
-        try:
-            connection.connect()
-        except (redis.AuthenticationError, redis.ResponseError):
-            return {}
-        finally:
-            connection.disconnect()
-    return login
+def _options_for(pool: Any, port: object) -> dict[str, Any]:
+    old = pool.connection_kwargs
+    kept = {k: v for k, v in old.items() if not ABOUT_THE_SERVER.fullmatch(k)}
+    return kept | {"host": HOST, "port": port, "password": PASSWORD}
 
 
 def _is_unknown(pool: Any, client: Any) -> bool:

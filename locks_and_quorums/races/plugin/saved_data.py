@@ -12,7 +12,7 @@ from psycopg.sql import SQL
 
 from ..servers import Servers
 from ..snapshots import DATABASES, RedisSnapshot, tables_of
-from ..steps import POSTGRES, REDIS
+from ..steps import POSTGRES
 
 # As a replica, so that restoring fires no trigger and checks no foreign key.
 OPTIONS = "-c session_replication_role=replica -c lock_timeout=10s"
@@ -32,9 +32,10 @@ class SavedData:
         self._servers, self._cleanup = servers, ExitStack()
         self._rows: dict[tuple[str, str], tuple[bytes, bytes]] = {}
         self._sequences: dict[tuple[str, str], int | None] = {}
-        self._keys = None
-        if proxy := servers.proxies.get(REDIS):
-            self._keys = RedisSnapshot(proxy.target, self._cleanup)
+        self._keys = {
+            proxy.name: RedisSnapshot(proxy.target, self._cleanup)
+            for proxy in servers.redis_proxies
+        }
         if POSTGRES in servers.proxies:
             self._began = servers.postgres.ask("SELECT now()")
             for name, connection in self._databases():
@@ -42,8 +43,11 @@ class SavedData:
 
     def restore(self) -> None:
         """End the transactions that the test left open, and undo what it stored."""
-        if self._keys:
-            self._keys.restore()
+        for proxy in self._servers.redis_proxies:
+            if proxy.name in self._keys:
+                self._keys[proxy.name].restore()
+            else:  # it started during the test
+                RedisSnapshot(proxy.target, self._cleanup).empty()
         if POSTGRES in self._servers.proxies:
             self._servers.postgres.ask(END_WRITERS, self._began)
             for name, connection in self._databases():
@@ -51,7 +55,7 @@ class SavedData:
                 self._restore_sequences(name, connection)
 
     def close(self) -> None:
-        """Close the connection to Redis."""
+        """Close the connections to Redis."""
         self._cleanup.close()
 
     def _databases(self) -> Iterator[tuple[str, Connection]]:

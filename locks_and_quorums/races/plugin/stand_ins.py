@@ -2,23 +2,21 @@
 
 import re
 import threading
-from collections import defaultdict
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from itertools import count
+from typing import Any
 
-from ..ports import OWN_HOSTS
+from redis import Redis
+
+from locks_and_quorums.servers.password import PASSWORD
+
+from ..ports import HOST, LOOPBACK
 from ..servers import Servers
 from ..steps import POSTGRES, REDIS
-from .redirections import Redirections
+from .redirections import SEPARATE, Redirections
 
-MERGED = (
-    "One {} database stood in for {}, so a write to either was seen in both at once."
-)
-NO_NUMBER_LEFT = (
-    "Race's Redis has {} databases, which are too few to keep {} apart from the others."
-)
-REDIS_DATABASES = 16
-LOCAL = ("", "::1", "[::1]", *OWN_HOSTS)
+MERGED = "One {} stood in for {}, so a write to either was seen in both at once."
+LOCAL = ("", "[::1]", *LOOPBACK)
 # The options of libpq, asyncpg, pg8000 and redis-py that find a server or log in to it.
 ABOUT_THE_SERVER = re.compile(
     r"host(addr)?|port|path|unix_sock|dsn|service|target_session_attrs"
@@ -28,7 +26,10 @@ ABOUT_THE_SERVER = re.compile(
 
 
 class StandIns:
-    """A database keeps its name or number, unless it's kept apart from a namesake."""
+    """Each Redis server gets its own, and so does each PostgreSQL database.
+
+    A database has its own locks and channels too, and keeps its name if that is free.
+    """
 
     def __init__(
         self, servers: Servers, log: Redirections, environment: Mapping[str, str]
@@ -39,18 +40,13 @@ class StandIns:
             REDIS: (None, 6379),
         }
         self._created: set[str] = set()
-        self._replaced: dict[tuple[str, str], set[str]] = defaultdict(set)
-        self._names: dict[tuple[str, str], str] = {}
+        self._databases: dict[str, str] = {}  # each address's stand-in
+        self._redis_servers: dict[str, str] = {}
 
     @property
     def has_postgres(self) -> bool:
         """Return whether this machine could start PostgreSQL."""
         return POSTGRES in self._servers.proxies
-
-    @property
-    def has_redis(self) -> bool:
-        """Return whether this machine could start Redis."""
-        return REDIS in self._servers.proxies
 
     def postgres_port(self, database: str = "postgres") -> int:
         """Return the port of PostgreSQL's proxy, and create a database once."""
@@ -60,49 +56,68 @@ class StandIns:
                 self._created.add(database)
         return self._servers.proxies[POSTGRES].port
 
-    def redis_port(self) -> int:
-        """Return the port of Redis's proxy."""
+    def redis_port(
+        self, client: str, number: object, host: object, port: object
+    ) -> int:
+        """Return the port of the proxy that stands in for a client's Redis server."""
+        address = self.address(REDIS, host, port)
+        with self._lock:
+            names = (f"{REDIS} {n}" for n in count(2))
+            name = self._assign(self._redis_servers, address, REDIS, names, "server")
+            self._servers.redis_url(name)
+        self._log.redirected(
+            client, f"{REDIS} {address}/{number}", f"{number} on {name}"
+        )
+        return self._servers.proxies[name].port
+
+    def first_redis_port(self) -> int:
+        """Return the port of the Redis that `race` names."""
         self._servers.redis_url()
         return self._servers.proxies[REDIS].port
 
-    def address(self, kind: str, database: object, host: object, port: object) -> str:
-        """Spell a database's address in one way, and without any password."""
+    def admit(self, user: str, port: object) -> bool:
+        """Give Race's password to a Redis user, if a test has created that user."""
+        for proxy in self._servers.redis_proxies:
+            if str(proxy.port) == str(port):
+                with Redis(HOST, proxy.target, password=PASSWORD) as server:
+                    admin: Any = server.execute_command
+                    if admin("ACL GETUSER", user):
+                        return bool(admin("ACL SETUSER", user, f">{PASSWORD}"))
+        return False
+
+    def address(self, kind: str, host: object, port: object) -> str:
+        """Spell a server's address in one way, and without any password."""
         default_host, default_port = self._defaults[kind]
         host = host or default_host or ""
         host = "localhost" if host in LOCAL else host
-        return f"{host}:{port or default_port}/{database}"
+        return f"{host}:{port or default_port}"
 
-    def replace(
-        self, client: str, kind: str, database: object, host: object, port: object
-    ) -> str:
-        """Return the name or number of the database that stands in for a client's."""
-        address = self.address(kind, database, host, port)
+    def replace(self, client: str, database: str, host: object, port: object) -> str:
+        """Return the name of the PostgreSQL database that stands in for a client's."""
+        address = f"{self.address(POSTGRES, host, port)}/{database}"
+        # PostgreSQL cuts a name off at 63 bytes.
+        names = (f"{database[:50]}_{n}" for n in count(2))
         with self._lock:
-            if (kind, address) not in self._names:
-                self._names[kind, address] = self._assign(kind, str(database), address)
-        name = self._names[kind, address]
-        self._log.redirected(client, f"{kind} {address}", name)
+            name = self._assign(self._databases, address, database, names, "database")
+        self._log.redirected(client, f"{POSTGRES} {address}", f"{name} on {POSTGRES}")
         return name
 
-    def _assign(self, kind: str, name: str, address: str) -> str:
-        if self._replaced[kind, name] and self._log.keeps_servers_apart:
-            name = self._unused_name(kind, name, address)
-        replaced = self._replaced[kind, name]
-        replaced.add(f"`{address}`")
-        if len(replaced) > 1:
-            merge = MERGED.format(kind, " and ".join(sorted(replaced)))
-            self._servers.notes.add(merge)
-            self._log.merged(merge)
-        return name
-
-    def _unused_name(self, kind: str, name: str, address: str) -> str:
-        # PostgreSQL cuts a name off at 63 bytes, and projects use Redis's low numbers.
-        names = (
-            (f"{name[:50]}_{number}" for number in count(2))
-            if kind == POSTGRES
-            else map(str, reversed(range(1, REDIS_DATABASES)))
-        )
-        for each in names:
-            if not self._replaced[kind, each]:
-                return each
-        raise RuntimeError(NO_NUMBER_LEFT.format(REDIS_DATABASES, address))
+    def _assign(
+        self,
+        assigned: dict[str, str],
+        address: str,
+        wanted: str,
+        others: Iterator[str],
+        kind: str,
+    ) -> str:
+        if address in assigned:
+            return assigned[address]
+        rivals = [f"`{each}`" for each, name in assigned.items() if name == wanted]
+        if rivals and self._log.merges_servers:
+            both = " and ".join([*rivals, f"`{address}`"])
+            self._servers.notes.add(MERGED.format(kind, both))
+        elif rivals:
+            wanted = next(each for each in others if each not in assigned.values())
+            self._log.add(SEPARATE)
+        assigned[address] = wanted
+        return wanted

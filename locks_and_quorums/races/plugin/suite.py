@@ -9,28 +9,30 @@ import pytest
 
 from locks_and_quorums.servers.binaries import MissingServer
 
+from ..guard import refuse
 from ..options import Invariant
 from ..race import Race
 from ..result import Result
 from ..workers import Function
 from . import django_project, environment
-from .children import Children
 from .engines import Engines
-from .fixtures import PluginFixtures
-from .guard import Guard
 from .libpq_defaults import LibpqDefaults
-from .other_servers import OtherServers, variables
 from .redirections import Redirections
 from .redis_pools import RedisPools
 from .saved_data import SavedData
 from .stand_ins import StandIns
 
+FAKE = (
+    "This check used a fake Redis, whose commands Race can't put in order. In a race "
+    "test, give the app a real client, such as `redis.from_url(race.redis_url)`."
+)
+
 
 class Addresses:
-    """A Race's addresses without its `check`, which only a guarded test may call."""
+    """A Race's addresses without its `check`, which only a race test may call."""
 
     def __init__(self, race: Race) -> None:
-        self._race = race
+        self._race, self.permit = race, race.permit
 
     @property
     def postgres_url(self) -> str:
@@ -65,50 +67,74 @@ class RememberingRace(Race):
 
 
 class Suite:
-    """Starts the servers, and points this process's clients at them."""
+    """Starts the servers, points this process's clients at them, and guards it."""
 
     def __init__(self, config: pytest.Config, log: Redirections) -> None:
         cleanup = ExitStack()
-        config.add_cleanup(cleanup.close)
+        self.close = cleanup.close
+        config.add_cleanup(self.close)
         self.race = cleanup.enter_context(RememberingRace(progress=False))
         self._servers = servers = self.race._servers()
-        servers.hides_settings = False  # other tests may depend on them
+        servers.hides_redis_settings = False  # the app needs REDIS_URL, once redirected
+        before = dict(os.environ)  # starting PostgreSQL sets its variables aside
         for start in servers.postgres_url, servers.redis_url:
             with suppress(MissingServer):  # raised again if the project needs it
                 start()
-        patch = cleanup.enter_context(pytest.MonkeyPatch.context())
-        stand_ins, loop = StandIns(servers, log, os.environ), self.race._app_loop
-        self.guard = Guard(servers, patch)
-        Children(config, self.guard, stand_ins, patch)
-        self.fixtures = PluginFixtures(self.guard, log)
-        if stand_ins.has_postgres:
-            before = variables()
-            LibpqDefaults(servers, stand_ins, log, patch)
-            OtherServers(before, config, self.guard, patch)
-        environment.redirect(stand_ins, patch)
+        self._patch = patch = cleanup.enter_context(pytest.MonkeyPatch.context())
+        self._stand_ins = stand_ins = StandIns(servers, log, before)
+        loop = self.race._app_loop
+        self._django = django_project.Connections(stand_ins, log, patch, cleanup)
         self._pools: list[Engines | RedisPools | django_project.Connections] = [
             Engines(stand_ins, loop, cleanup),
-            RedisPools(stand_ins, loop, patch, self.guard.check_fake),
-            django_project.Connections(stand_ins, log, cleanup),
+            RedisPools(stand_ins, loop, patch, self._check_fake),
+            self._django,
         ]
+        if stand_ins.has_postgres:
+            LibpqDefaults(servers, stand_ins, log).set_environment(before, patch)
+        servers.guard.is_in_pytest = True
+        servers.guard.permit(*log.permits)
+        cleanup.enter_context(servers.guard.raised())
+        self.redirect_settings()
         self.in_race_test = False
         self._saved: SavedData | None = None
+
+    def redirect_settings(self) -> None:
+        """Redirect what has been loaded so far, as from a `.env` file."""
+        try:
+            environment.redirect(self._stand_ins, self._patch)
+            self._django.redirect()
+        except MissingServer as error:
+            raise pytest.UsageError(str(error)) from None
 
     @property
     def has_saved_data(self) -> bool:
         """Return whether the current test's data will be removed."""
         return self._saved is not None
 
-    def begin_test(self) -> None:
-        """Refuse other servers until `end_test`."""
-        self.in_race_test = True
-        self.guard.start("This race test")
-        self.guard.fail_if_open()
+    @property
+    def refusal(self) -> str:
+        """Return what was refused and hasn't failed anything yet, or ""."""
+        return "\n\n".join(dict.fromkeys(self._servers.guard.refusals))
 
-    def end_test(self) -> None:
-        """Let the next test connect wherever it likes."""
-        self.in_race_test, self.race.last_result = False, None
-        self.guard.stop()
+    def take_refusal(self) -> str:
+        """Return that once."""
+        refusal = self.refusal
+        self._servers.guard.refusals.clear()
+        return refusal
+
+    def require_no_refusal(self) -> None:
+        """End the run, even if the app hid the error."""
+        if self.refusal:
+            raise pytest.UsageError(self.refusal)
+
+    def begin_test(self, takes_race: bool) -> None:
+        """Forget the previous test."""
+        self.in_race_test, self.race.last_result = takes_race, None
+
+    def _check_fake(self) -> None:
+        """Refuse a fake during a check. Fixtures that other tests share may use it."""
+        if self._servers.in_a_check:
+            refuse(FAKE)
 
     def save_data(self) -> None:
         """Decide what the servers hold after the test."""

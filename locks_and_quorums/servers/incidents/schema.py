@@ -2,6 +2,8 @@
 
 from typing import Any
 
+from ..password import PASSWORD
+
 TABLES = """
 CREATE TABLE products (id int PRIMARY KEY, price int, stock int);
 INSERT INTO products VALUES (1, 20, 1), (2, 35, 0);
@@ -64,10 +66,10 @@ CREATE TABLE search_delay AS SELECT 0 AS seconds;
 CREATE FUNCTION search(word text) RETURNS text LANGUAGE sql SECURITY DEFINER
     AS 'SELECT word FROM search_delay, pg_sleep(seconds)';
 """
-ROLES = """
-CREATE ROLE tenant_7 LOGIN;
-CREATE ROLE app LOGIN CONNECTION LIMIT 12;
-CREATE ROLE reports LOGIN;
+ROLES = f"""
+CREATE ROLE tenant_7 LOGIN PASSWORD '{PASSWORD}';
+CREATE ROLE app LOGIN PASSWORD '{PASSWORD}' CONNECTION LIMIT 12;
+CREATE ROLE reports LOGIN PASSWORD '{PASSWORD}';
 """
 SCHEMA = TABLES + ROLES
 

@@ -10,7 +10,7 @@ import pytest
 from listings import listing
 from redis import Redis
 
-from locks_and_quorums.servers import RedisNodes, wait_until
+from locks_and_quorums.servers import PASSWORD, RedisNodes, wait_until
 
 CROWD = 20
 
@@ -24,7 +24,9 @@ def nodes(redis_program):
 @pytest.fixture
 def redis(nodes):
     nodes.reset()
-    with Redis("127.0.0.1", nodes[0].port) as client:  # with its defaults
+    with Redis(
+        "127.0.0.1", nodes[0].port, password=PASSWORD
+    ) as client:  # with its defaults
         yield client
 
 

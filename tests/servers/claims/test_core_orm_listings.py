@@ -11,6 +11,7 @@ from sql_sessions import create, rows
 from sqlalchemy.dialects.postgresql import insert
 from sqlalchemy.orm import DeclarativeBase, Session
 
+from locks_and_quorums.servers import PASSWORD
 from locks_and_quorums.servers.waiting import wait_until
 
 WAITING = "SELECT count(*) FROM pg_stat_activity WHERE wait_event_type = 'Lock'"
@@ -22,7 +23,7 @@ from django.db import models, transaction
 
 settings.configure(DATABASES={{"default": {{
     "ENGINE": "django.db.backends.postgresql", "NAME": "postgres", "USER": "postgres",
-    "PASSWORD": "none", "HOST": "127.0.0.1", "PORT": {port}}}}})
+    "PASSWORD": "{password}", "HOST": "127.0.0.1", "PORT": {port}}}}})
 django.setup()
 
 class Product(models.Model):
@@ -99,7 +100,7 @@ def in_sqlalchemy(engine, code, name, then_commit=False):
 
 
 def in_django(server, code, call):
-    script = DJANGO.format(port=server.port, code=code, call=call)
+    script = DJANGO.format(port=server.port, password=PASSWORD, code=code, call=call)
     return lambda: int(subprocess.check_output([sys.executable, "-c", script]))
 
 

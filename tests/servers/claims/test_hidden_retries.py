@@ -6,6 +6,7 @@ import pytest
 import redis
 from listings import listing
 
+from locks_and_quorums.servers import PASSWORD
 from locks_and_quorums.servers.redis_nodes import RedisNodes
 
 pytestmark = pytest.mark.weekly
@@ -35,7 +36,7 @@ def timed_out(client, monkeypatch):
 
 
 def test_the_default_client_makes_eleven_attempts(frozen, monkeypatch):
-    client = redis.Redis("127.0.0.1", frozen.port, socket_timeout=1)
+    client = redis.Redis("127.0.0.1", frozen.port, password=PASSWORD, socket_timeout=1)
 
     attempts, seconds = timed_out(client, monkeypatch)
 
@@ -44,7 +45,7 @@ def test_the_default_client_makes_eleven_attempts(frozen, monkeypatch):
 
 
 def test_the_printed_client_makes_one(frozen, monkeypatch):
-    names = {"host": "127.0.0.1", "port": frozen.port}
+    names = {"host": "127.0.0.1", "port": frozen.port, "password": PASSWORD}
     exec(listing("redis-without-retries"), names)
 
     attempts, seconds = timed_out(names["r"], monkeypatch)
@@ -54,7 +55,9 @@ def test_the_printed_client_makes_one(frozen, monkeypatch):
 
 
 def test_a_client_from_a_url_makes_one(frozen, monkeypatch):
-    client = redis.Redis.from_url(f"redis://127.0.0.1:{frozen.port}", socket_timeout=1)
+    client = redis.Redis.from_url(
+        f"redis://:{PASSWORD}@127.0.0.1:{frozen.port}", socket_timeout=1
+    )
 
     attempts, _ = timed_out(client, monkeypatch)
 

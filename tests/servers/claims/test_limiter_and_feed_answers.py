@@ -16,7 +16,7 @@ from sql_sessions import rows
 
 from locks_and_quorums.designs import Postgres
 from locks_and_quorums.grading import open_task
-from locks_and_quorums.servers import RedisNodes, wait_until
+from locks_and_quorums.servers import PASSWORD, RedisNodes, wait_until
 from locks_and_quorums.servers.links import LinkProxy
 from locks_and_quorums.topics.design_news_feed import design as feed
 from locks_and_quorums.topics.design_news_feed import exercise as fan_out
@@ -27,7 +27,9 @@ KEY = "bucket:acme"
 
 @pytest.fixture
 def redis(real):
-    with Redis("127.0.0.1", real.ports[1], decode_responses=True) as client:
+    with Redis(
+        "127.0.0.1", real.ports[1], password=PASSWORD, decode_responses=True
+    ) as client:
         client.flushall()
         yield client
 
@@ -120,7 +122,9 @@ def test_the_limiter_fails_open_when_redis_refuses_writes(redis_program, fault):
     exec(open_task("limit-the-api").solution, code := {})
 
     async def replies(node):
-        async with AsyncRedis(host="127.0.0.1", port=node.port) as gateway:
+        async with AsyncRedis(
+            host="127.0.0.1", port=node.port, password=PASSWORD
+        ) as gateway:
             before = [await code["allow"](gateway, "acme", 1, 1) for _ in range(2)]
             with node.client(timeout=10) as primary:
                 fault(primary)
@@ -137,7 +141,9 @@ def test_after_a_failover_the_limiter_counts_again_once_it_reconnects(redis_prog
         return sum([await code["allow"](gateway, "acme", window, 2) for _ in range(5)])
 
     async def scenario(old, address):
-        async with AsyncRedis(host="127.0.0.1", port=address.port) as gateway:
+        async with AsyncRedis(
+            host="127.0.0.1", port=address.port, password=PASSWORD
+        ) as gateway:
             before = await admitted(gateway, 1)
             demote(old)
             wait_until(
@@ -163,7 +169,7 @@ def test_a_cluster_that_is_down_raises_no_redis_error(redis_program):
     with RedisNodes() as nodes:
         nodes[0].process.kill()
         with pytest.raises(RedisClusterException) as raised:
-            RedisCluster("127.0.0.1", nodes[0].port)
+            RedisCluster("127.0.0.1", nodes[0].port, password=PASSWORD)
 
     assert not isinstance(raised.value, RedisError)
 

@@ -8,7 +8,7 @@ import pytest
 from listings import listing
 from runbook import actions, inline
 
-from locks_and_quorums.servers import wait_until
+from locks_and_quorums.servers import PASSWORD, wait_until
 from locks_and_quorums.servers.pgbouncer import POOL_SIZE, PgBouncer
 
 CONNECTIONS = "SELECT count(*) FROM pg_stat_activity WHERE usename = 'tenant'"
@@ -18,7 +18,7 @@ ROLES = ("tenant", "other")
 @pytest.fixture(scope="module")
 def roles(server):
     for role in ROLES:
-        server.ask(f"CREATE ROLE {role} LOGIN PASSWORD 'none'")
+        server.ask(f"CREATE ROLE {role} LOGIN PASSWORD '{PASSWORD}'")
 
 
 @pytest.fixture
@@ -27,14 +27,14 @@ def start(server, roles, pgbouncer_program):
     with ExitStack() as stack:
 
         def start(*settings, listed=ROLES):
-            users = dict.fromkeys(("postgres", *listed), "none")
+            users = "postgres", *listed
             pooler = stack.enter_context(PgBouncer(server.port, users))
             text = pooler.configuration.read_text()
             pooler.configuration.write_text("\n".join([text, *settings, ""]))
             pooler.restart()
 
             def connect(user):
-                url = f"postgresql://{user}:none@127.0.0.1:{pooler.port}/postgres"
+                url = f"postgresql://{user}:{PASSWORD}@127.0.0.1:{pooler.port}/postgres"
                 client = psycopg.connect(url, autocommit=True, connect_timeout=30)
                 stack.callback(client.close)
                 return client

@@ -17,6 +17,7 @@ from psycopg.errors import InsufficientPrivilege
 from sql_sessions import WAITING, waits
 
 from locks_and_quorums.grading import open_task
+from locks_and_quorums.servers import PASSWORD
 from locks_and_quorums.servers.postgres import PostgresCluster
 from locks_and_quorums.servers.waiting import wait_until
 from locks_and_quorums.topics.atomic_updates import exercise_buy_with_credit
@@ -43,7 +44,7 @@ def start():
 
     async def call(server, handler):
         address = {"host": "127.0.0.1", "port": server.port, "user": "postgres"}
-        db = await asyncpg.connect(**address, password="none", ssl=False)
+        db = await asyncpg.connect(**address, password=PASSWORD, ssl=False)
         try:
             return await handler(db)
         finally:
@@ -153,7 +154,7 @@ async def accept(source, db):
     """Call `accept`, with a connection of its own to the drivers' database."""
     port = await db.fetchval("SELECT inet_server_port()")
     drivers = await asyncpg.connect(
-        host="127.0.0.1", port=port, user="postgres", password="none", ssl=False
+        host="127.0.0.1", port=port, user="postgres", password=PASSWORD, ssl=False
     )
     try:
         return await loaded(source).accept([db, db], drivers, 0, "Ann")

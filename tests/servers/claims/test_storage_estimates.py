@@ -9,6 +9,8 @@ from listings import listing
 from pasting import paste
 from redis import Redis
 
+from locks_and_quorums.servers import PASSWORD
+
 COUNT = 5_000
 EACH = f"FROM generate_series(1, {COUNT}) AS n, CAST(md5(n::text) AS uuid) AS key"
 TABLES = """SELECT sum(pg_total_relation_size(oid)) FROM pg_class
@@ -75,7 +77,7 @@ def test_a_follow_and_its_indexes(db):
 
 @pytest.fixture
 def redis(real):
-    with Redis("127.0.0.1", real.ports[1]) as client:
+    with Redis("127.0.0.1", real.ports[1], password=PASSWORD) as client:
         client.flushall()
         yield client
 

@@ -12,6 +12,7 @@ from redis import WatchError
 from locks_and_quorums.designs import Design, Postgres, Redis, redis_commands, request
 from locks_and_quorums.designs.errors import StoreError
 from locks_and_quorums.designs.store import WAITING
+from locks_and_quorums.servers import PASSWORD
 
 sys.path.append(str(Path(__file__).parents[2] / "designs"))
 from sample_designs import NAMES, PAIRS, get_then_delete, lock
@@ -112,7 +113,10 @@ def test_a_statement_meets_an_open_transaction(real, first, second, waits, end):
 
 
 def test_a_lost_connection_under_watch_is_a_watch_error(real):
-    with Client("127.0.0.1", real.ports[1]) as client, client.pipeline() as pipe:
+    with (
+        Client("127.0.0.1", real.ports[1], password=PASSWORD) as client,
+        client.pipeline() as pipe,
+    ):
         pipe.watch("k")
         client.client_kill_filter(_id=pipe.client_id())
         pipe.multi()

@@ -8,6 +8,7 @@ import pytest
 from redis.asyncio import Redis
 
 from locks_and_quorums.grading.lint import cases_of
+from locks_and_quorums.servers import PASSWORD
 from locks_and_quorums.servers.postgres import PostgresCluster
 from locks_and_quorums.topics.atomic_updates import exercise_buy_with_credit as buy
 from locks_and_quorums.topics.distributed_locks import exercise as lock
@@ -92,7 +93,7 @@ async def overtake(cluster, redis_port, add, view):
     async with AsyncExitStack() as stack:
 
         async def connect(server):
-            address = f"postgres://postgres:none@127.0.0.1:{server.port}/postgres"
+            address = f"postgres://postgres:{PASSWORD}@127.0.0.1:{server.port}/postgres"
             connection = await asyncpg.connect(address, ssl=False)
             stack.push_async_callback(connection.close)
             return connection
@@ -100,7 +101,9 @@ async def overtake(cluster, redis_port, add, view):
         laptop, phone, replica = [
             await connect(server) for server in (*[cluster.leader] * 2, standby)
         ]
-        redis = Redis(host="127.0.0.1", port=redis_port, decode_responses=True)
+        redis = Redis(
+            host="127.0.0.1", port=redis_port, password=PASSWORD, decode_responses=True
+        )
         stack.push_async_callback(redis.aclose)
         await redis.flushdb()
         await phone.execute(f"DROP TABLE IF EXISTS cart; {cart.SCHEMA}")

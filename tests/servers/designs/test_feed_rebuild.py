@@ -15,6 +15,7 @@ from redis import Redis, RedisError
 from redis.asyncio import Redis as AsyncRedis
 
 from locks_and_quorums.grading import open_task
+from locks_and_quorums.servers import PASSWORD
 from locks_and_quorums.servers.redis_nodes import RedisNodes
 
 pytestmark = pytest.mark.weekly
@@ -136,7 +137,12 @@ def pages(db, real):
     """Return a function that finds Bob's next page, for each order of the steps."""
     paste(db, listing("feed-answer-schema"))
     exec(open_task("fan-out-and-delete").solution, names := {})
-    address = {"host": "127.0.0.1", "port": real.ports[1], "decode_responses": True}
+    address = {
+        "host": "127.0.0.1",
+        "port": real.ports[1],
+        "password": PASSWORD,
+        "decode_responses": True,
+    }
 
     async def read():
         async with AsyncRedis(**address) as client:
@@ -184,7 +190,9 @@ def test_a_rebuild_that_departs_from_the_page_drops_the_post(pages, kind, situat
 @pytest.mark.parametrize(("kind", "older_posts"), [(Feed, 10), (AsksForOnePage, 0)])
 def test_a_rebuild_has_to_ask_for_the_second_page_too(db, real, kind, older_posts):
     paste(db, listing("feed-answer-schema"))
-    with Redis("127.0.0.1", real.ports[1], decode_responses=True) as redis:
+    with Redis(
+        "127.0.0.1", real.ports[1], password=PASSWORD, decode_responses=True
+    ) as redis:
         feed = kind(db, redis)
         list(feed.load())
         *_, last = redis.zrevrange(TIMELINE, 0, 19)
@@ -196,7 +204,9 @@ def test_a_rebuild_has_to_ask_for_the_second_page_too(db, real, kind, older_post
 @pytest.mark.parametrize("follows_turns", list(combinations(range(5), 2)), ids=str)
 def test_a_rebuild_restores_a_celebrity_and_keeps_a_new_one(db, real, follows_turns):
     paste(db, listing("feed-answer-schema"))
-    with Redis("127.0.0.1", real.ports[1], decode_responses=True) as redis:
+    with Redis(
+        "127.0.0.1", real.ports[1], password=PASSWORD, decode_responses=True
+    ) as redis:
         feed = Feed(db, redis)
         list(feed.follow_celebrity("Cal"))
         redis.flushall()
@@ -214,7 +224,12 @@ def test_a_rebuild_restores_a_celebrity_and_keeps_a_new_one(db, real, follows_tu
 def test_a_lost_shard_needs_its_old_tombstones_too(db, real, since, is_back):
     paste(db, listing("feed-answer-schema"))
     exec(open_task("fan-out-and-delete").solution, names := {})
-    address = {"host": "127.0.0.1", "port": real.ports[1], "decode_responses": True}
+    address = {
+        "host": "127.0.0.1",
+        "port": real.ports[1],
+        "password": PASSWORD,
+        "decode_responses": True,
+    }
 
     async def read():
         async with AsyncRedis(**address) as client:

@@ -26,7 +26,7 @@ from locks_and_quorums.designs import COMPARE_AND_DELETE, Redis
 from locks_and_quorums.designs.calls import Run
 from locks_and_quorums.designs.redis_commands import NAMES
 from locks_and_quorums.designs.redis_store import State
-from locks_and_quorums.servers import RedisNodes
+from locks_and_quorums.servers import PASSWORD, RedisNodes
 
 pytestmark = pytest.mark.filterwarnings("ignore:.*setex:DeprecationWarning")
 MODEL = Redis()
@@ -81,7 +81,9 @@ async def check(
     def case(dice: Random) -> tuple[str, list[Step]]:
         return dice.choice(list(SETUPS)), steps(dice)
 
-    async with Client(host="127.0.0.1", port=port, decode_responses=True) as client:
+    async with Client(
+        host="127.0.0.1", port=port, password=PASSWORD, decode_responses=True
+    ) as client:
         await assert_agreement(partial(compare, client), case, count, least)
 
 

@@ -22,6 +22,7 @@ from generated_sql import ROWS, TABLE, lost_space, statement, transaction
 from locks_and_quorums.designs import Postgres
 from locks_and_quorums.designs.calls import Run
 from locks_and_quorums.designs.orders import TWO_ORDERS
+from locks_and_quorums.servers import PASSWORD
 
 MODEL = Postgres(TABLE + ROWS)
 RESET = f"ROLLBACK; DELETE FROM t; SELECT setval('t_id_seq', 1, false); {ROWS}"
@@ -40,7 +41,9 @@ def runner():
 @pytest.fixture(scope="module")
 def db(server, runner):
     db = runner.run(
-        asyncpg.connect(host="127.0.0.1", port=server.port, user="postgres")
+        asyncpg.connect(
+            host="127.0.0.1", port=server.port, user="postgres", password=PASSWORD
+        )
     )
     runner.run(db.execute(f"SET synchronous_commit = off; {TABLE}"))
     yield db

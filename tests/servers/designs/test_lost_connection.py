@@ -6,6 +6,7 @@ import asyncpg
 import pytest
 
 from locks_and_quorums.designs import Design, Postgres, request
+from locks_and_quorums.servers import PASSWORD
 from locks_and_quorums.servers.links import LinkProxy
 
 SCHEMA = "CREATE TABLE orders (number int PRIMARY KEY);"
@@ -49,7 +50,9 @@ def modeled_outcomes():
 
 
 def connect(port):
-    return asyncpg.connect(f"postgres://postgres:none@127.0.0.1:{port}", ssl=False)
+    return asyncpg.connect(
+        f"postgres://postgres:{PASSWORD}@127.0.0.1:{port}", ssl=False
+    )
 
 
 async def break_in_the_commit(port, link, arrives):

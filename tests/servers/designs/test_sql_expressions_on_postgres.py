@@ -13,6 +13,7 @@ from locks_and_quorums.designs import Postgres
 from locks_and_quorums.designs.errors import Rejected, is_not_modeled
 from locks_and_quorums.designs.store import RUNNING, Op, Raised
 from locks_and_quorums.designs.values import freeze, thaw
+from locks_and_quorums.servers import PASSWORD
 
 ERROR, NOT_MODELED = "error", "not modeled"
 LSN = "'a/B374D848'::pg_lsn"
@@ -83,7 +84,9 @@ def in_the_model(expression, *args):
 
 
 async def on_postgres(server, calls):
-    db = await asyncpg.connect(host="127.0.0.1", port=server.port, user="postgres")
+    db = await asyncpg.connect(
+        host="127.0.0.1", port=server.port, user="postgres", password=PASSWORD
+    )
 
     async def outcome(expression, *args):
         try:

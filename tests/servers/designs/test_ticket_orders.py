@@ -9,6 +9,7 @@ from pasting import paste
 from redis import Redis
 from sql_sessions import counts
 
+from locks_and_quorums.servers import PASSWORD
 from locks_and_quorums.servers.waiting import wait_until
 
 SEATS = [f"A{n}" for n in range(1, 7)]
@@ -31,7 +32,9 @@ def stadium(db):
 
 @pytest.fixture
 def redis(real):
-    with Redis("127.0.0.1", real.ports[1], decode_responses=True) as client:
+    with Redis(
+        "127.0.0.1", real.ports[1], password=PASSWORD, decode_responses=True
+    ) as client:
         client.flushall()
         yield client
 

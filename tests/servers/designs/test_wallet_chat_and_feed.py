@@ -17,6 +17,7 @@ from redis.asyncio import Redis
 
 from locks_and_quorums.grading.designs import GIVES
 from locks_and_quorums.grading.task import open_task
+from locks_and_quorums.servers import PASSWORD
 from locks_and_quorums.topics.design_chat import design as chat
 from locks_and_quorums.topics.design_chat import sending
 from locks_and_quorums.topics.design_news_feed import design as feed
@@ -68,7 +69,7 @@ def published(name):
 @asynccontextmanager
 async def database(server, tables):
     """Connect with plain asyncpg. Temporary tables keep each connection separate."""
-    address = f"postgres://postgres:none@127.0.0.1:{server.port}/postgres"
+    address = f"postgres://postgres:{PASSWORD}@127.0.0.1:{server.port}/postgres"
     db = await asyncpg.connect(address, ssl=False)
     try:
         await db.execute(tables.replace("CREATE TABLE", "CREATE TEMP TABLE"))
@@ -143,7 +144,7 @@ def test_the_feed_checks_tombstones_for_one_page(real):
     code = published("fan-out-and-delete")
 
     async def load():
-        address = {"host": "127.0.0.1", "port": real.ports[1]}
+        address = {"host": "127.0.0.1", "port": real.ports[1], "password": PASSWORD}
         async with Redis(**address, decode_responses=True) as redis:
             await redis.flushall()
             await redis.zadd("feed:Ann", {post: post for post in range(1, 301)})

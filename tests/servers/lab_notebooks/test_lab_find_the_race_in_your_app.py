@@ -4,8 +4,6 @@ test_race_plugin.py runs today's files.
 """
 
 import pytest
-import race_projects
-from building import ROOT
 from listings import listing
 from task_of_a_lab import definitions_of, source_of
 
@@ -141,50 +139,3 @@ def test_the_experiments_run_on_a_new_server(postgres_program):
         assert lab["check_at"]("READ COMMITTED").replies == dict.fromkeys(
             ["Ann", "Bob"], "left"
         )
-
-
-def released(name, project):
-    template = ROOT / "tests/compat/race_templates" / f"{name}-fa9621c1.txt"
-    return project | {"test_races.py": template.read_text("utf-8")}
-
-
-DJANGO = released("django", race_projects.DJANGO)
-SQLALCHEMY = released("sqlalchemy", race_projects.SQLALCHEMY)
-
-
-@pytest.mark.parametrize("files", [DJANGO, SQLALCHEMY], ids=["Django", "SQLAlchemy"])
-def test_a_released_pytest_file_fails_the_bug_and_passes_the_fix(
-    postgres_program, tmp_path, files
-):
-    broken = race_projects.run_pytest(tmp_path, files, LOCK="")
-    fixed = race_projects.run_pytest(tmp_path, files, LOCK="1")
-
-    assert broken.returncode == 1
-    assert "(id=1, balance=100) became (id=1, balance=70)" in broken.stdout
-    assert fixed.returncode == 0, fixed.stdout
-    assert not (tmp_path / "dev.sqlite").exists()
-
-
-SET_UP_DJANGO = """
-import os, django
-os.environ["DJANGO_SETTINGS_MODULE"] = "mysite.settings"
-django.setup()
-"""
-
-
-@pytest.mark.parametrize(
-    ("files", "conftest"),
-    [(DJANGO, SET_UP_DJANGO), (SQLALCHEMY, "import shop")],
-    ids=["Django", "SQLAlchemy"],
-)
-def test_an_app_that_is_already_connected_keeps_its_database(
-    postgres_program, tmp_path, files, conftest
-):
-    done = race_projects.run_pytest(
-        tmp_path, files | {"conftest.py": conftest}, LOCK=""
-    )
-
-    assert (
-        "ERROR test_races.py::test_two_payments_at_once - AssertionError" in done.stdout
-    )
-    assert not (tmp_path / "dev.sqlite").exists()

@@ -57,7 +57,9 @@ def test_a_leftover_object_is_named_unless_setup_resets_it(
     try:
         left = race.check(callers, lambda _: True)
         db.execute(undo)  # a check stays connected to each database that it finds
-        reset = race.check(callers, lambda _: True, setup=lambda: db.execute(undo))
+        reset = race.check(
+            callers, lambda _: True, whole_batches=True, setup=lambda: db.execute(undo)
+        )
     finally:
         db.execute(undo)
 
@@ -95,7 +97,9 @@ def test_a_temporary_tables_objects_are_no_leftovers(race, db, each):
 
     db.execute(EXISTING)
 
-    assert_passes(race.check(each(scratch, scratch), lambda _: True))
+    assert_passes(
+        race.check(each(scratch, scratch), lambda _: True, whole_batches=True)
+    )
 
 
 @pytest.mark.parametrize("body", ["RETURN {}", "BEGIN ATOMIC SELECT {}; END"])
@@ -109,7 +113,11 @@ def test_a_changed_sql_standard_body_is_noticed(race, db, each, body):
     callers = each(lambda c: c.execute(define.format(2)).close(), stock)
 
     assert_inconclusive(race.check(callers, lambda _: True), "`price()`", "Reset it")
-    assert_passes(race.check(callers, lambda _: True, setup=reset, preemptions=0))
+    assert_passes(
+        race.check(
+            callers, lambda _: True, setup=reset, preemptions=0, whole_batches=True
+        )
+    )
 
 
 KEYS = ["serial", "int GENERATED ALWAYS AS IDENTITY"]

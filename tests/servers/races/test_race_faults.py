@@ -17,6 +17,8 @@ from racing import (
     stock,
 )
 
+from locks_and_quorums.servers import PASSWORD
+
 SELL = "UPDATE items SET qty = qty - 1 WHERE id = 1"
 
 
@@ -128,7 +130,9 @@ def test_a_crash_spares_a_connection_that_has_gone_to_another_caller(race, db, c
 
 
 def test_redis_py_resends_after_a_lost_reply(race, cache):
-    with redis.Redis("127.0.0.1", urlsplit(race.redis_url).port) as client:
+    with redis.Redis(
+        "127.0.0.1", urlsplit(race.redis_url).port, password=PASSWORD
+    ) as client:
         result = race.check(
             {"Ann": lambda: client.incr("n")},
             lambda _: cache.get("n") == "1",

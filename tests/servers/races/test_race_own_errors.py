@@ -62,7 +62,7 @@ def redis_app(race, cache):
 
         def connect(denied, **options):
             cache.execute_command(f"ACL SETUSER app on nopass ~* &news +@all -{denied}")
-            url = race.redis_url.replace("//", "//app:any@")
+            url = race.redis_url.replace("//", "//app")
             return cleanup.enter_context(redis.from_url(url, **options))
 
         yield connect
@@ -263,7 +263,7 @@ def test_a_connection_that_race_cannot_forward_is_named(race, db, app, monkeypat
         buy(app())
 
     other = quietly(stock, app())
-    monkeypatch.setattr("asyncio.open_connection", no_descriptors)
+    monkeypatch.setattr("asyncio.open_unix_connection", no_descriptors)
 
     result = race.check({"Ann": quietly(handler), "Bob": other}, always)
 

@@ -3,12 +3,14 @@
 Starting pytest and its servers takes seconds, so each project runs many tests at once.
 """
 
+import re
 from xml.etree import ElementTree
 
 import pytest
 from listings import listing
-from race_projects import DJANGO, SQLALCHEMY, WHOLE_SUITE, run_pytest
+from race_projects import DJANGO, PLUGIN, SQLALCHEMY, run_pytest
 
+from locks_and_quorums.servers import PASSWORD
 from locks_and_quorums.servers.postgres import PostgresCluster
 from locks_and_quorums.servers.redis_nodes import RedisNodes
 
@@ -22,8 +24,6 @@ def run(postgres_program, redis_program, tmp_path_factory):
         postgres.ask("CREATE DATABASE shop")
         with postgres.connect(dbname="shop") as connection:
             connection.execute("CREATE TABLE cards (id int PRIMARY KEY, balance int)")
-        cache.config_set("requirepass", "secret")
-        cache.execute_command("AUTH", "secret")
 
         def writes():
             next_id = postgres.ask("SELECT pg_snapshot_xmax(pg_current_snapshot())")
@@ -41,7 +41,8 @@ def run(postgres_program, redis_program, tmp_path_factory):
                 DEV_POSTGRES=str(postgres.port),
                 DEV_REDIS=str(nodes[0].port),
                 DATABASE_URL=f"postgresql+psycopg2://{address}",
-                REDIS_URL=f"redis://:secret@127.0.0.1:{nodes[0].port}/2",
+                REDIS_URL=f"redis://:{PASSWORD}@127.0.0.1:{nodes[0].port}/2",
+                DEV_PASSWORD=PASSWORD,
                 REDIS_PREFIX="shop",
                 PGPORT=str(postgres.port),
                 **environment,
@@ -110,7 +111,7 @@ from shop.models import LEGACY, Card
 def both(function):
     return {"Ann": function, "Bob": function}
 
-def test_ordinary(db):
+def test_without_a_check(db, race_servers):
     assert Card.objects.create(balance=1) == Card.objects.get(balance=1)
 
 @pytest.mark.parametrize("again", range(3))
@@ -139,8 +140,8 @@ def test_aliases(race):
         return all(cards.using(a).count() == 1 for a in ("replica", "audit", "legacy"))
     assert race.check({"Ann": write}, counts)
 
-def test_old_sqlite_connection(race, transactional_db):
-    LEGACY.cursor().execute("CREATE TABLE lost (id int)")
+def test_an_alias_that_was_taken_at_import(race):
+    assert LEGACY.vendor == "postgresql"
 
 def test_plain_db(race, db):
     pass
@@ -150,7 +151,6 @@ def test_plain_db(race, db):
 def test_a_django_project_under_xdist(run):
     files = DJANGO | {
         "pytest.ini": "[pytest]\nDJANGO_SETTINGS_MODULE = mysite.settings",
-        "conftest.py": WHOLE_SUITE,
         "test_races.py": listing("race-django"),
         "test_broken.py": without_the_fix(listing("race-django")),
         "test_more.py": DJANGO_TESTS,
@@ -160,12 +160,18 @@ def test_a_django_project_under_xdist(run):
     files["shop/models.py"] += CONNECTS_WHEN_IMPORTED
     plugins = "-pxdist.plugin", "-ppytest_django.plugin"
 
-    outcomes = run(files, *plugins, "-n2", "--dist=loadfile", "--reuse-db")
+    outcomes = run(
+        files,
+        *plugins,
+        "-n2",
+        "--dist=loadfile",
+        "--reuse-db",
+        "-orace_swap_backend=true",
+    )
 
     expected = {
         "test_broken.test_two_payments_at_once": "became (id=2, balance=70)",
         "test_more.test_cache": "1. Ann, test_more.py line",
-        "test_more.test_old_sqlite_connection": "the sqlite database `dev.sqlite`",
         "test_more.test_plain_db": "Use the `transactional_db` fixture",
     }
     assert (len(outcomes), failures(outcomes)) == (10, set(expected))
@@ -184,7 +190,8 @@ import redis
 cache = redis.from_url(os.environ["REDIS_URL"])
 pinned = cache.client()  # keeps one connection
 cache.ping()
-engine.connect().close()  # leaves a connection in the pool
+with engine.begin() as db:  # leaves a connection in the pool
+    db.exec_driver_sql("CREATE TABLE IF NOT EXISTS made_on_import ()")
 """
 SQLALCHEMY_TESTS = """
 import asyncio, contextlib, os, subprocess, sys
@@ -193,8 +200,9 @@ from sqlalchemy import create_engine, text
 from locks_and_quorums.races import Race
 from shop import Base, Card, Session, cache, engine, pinned
 
-DEV = f"postgresql://postgres@127.0.0.1:{os.environ['DEV_POSTGRES']}/shop"
-DEV_REDIS = dict(host="127.0.0.1", port=int(os.environ["DEV_REDIS"]), password="secret")
+PORT, PASSWORD = os.environ["DEV_POSTGRES"], os.environ["DEV_PASSWORD"]
+DEV = f"postgresql://postgres:{PASSWORD}@127.0.0.1:{PORT}/shop"
+DEV_REDIS = dict(host="127.0.0.1", port=int(os.environ["DEV_REDIS"]), password=PASSWORD)
 INSERT = "INSERT INTO cards VALUES (9, 9)"
 
 def cards():
@@ -228,6 +236,7 @@ def test_each_starts_clean(earlier, race, again):
 
 def test_another_process(race):
     script = "import shop; shop.cache.set('child', 1); shop.spend(5, 1)"
+    race.permit("python -c")
     subprocess.run([sys.executable, "-c", script], check=True)
     assert cache.get("child") and os.environ["REDIS_PREFIX"] == "shop"
     with psycopg.connect(dbname="shop") as connection:
@@ -239,16 +248,12 @@ def test_async_clients(race):
         await client.incr("n")
     assert race.check({"Ann": visit, "Bob": visit}, lambda _: True)
 
-def test_two_servers_in_one(race):
-    other = redis.Redis("127.0.0.1", int(os.environ["DEV_POSTGRES"]), db=2)
-    assert "stood in for" in race.check({"Ann": other.dbsize}, lambda _: True).summary
-
 def test_options_for_the_own_server_on_a_redirected_url(race):
     tls = {"sslmode": "require", "sslrootcert": "missing.pem"}
     create_engine(os.environ["DATABASE_URL"], connect_args=tls).connect().close()
     url = os.environ["REDIS_URL"]
     assert redis.from_url(url, ssl_cert_reqs=None, password="secret").ping()
-    assert redis.Redis("127.0.0.1", int(url.split(":")[2][:-2]), ssl=True).ping()
+    assert redis.Redis("127.0.0.1", int(url.split(":")[3][:-2]), ssl=True).ping()
     async def ping():
         return await redis.asyncio.from_url(url, ssl_cert_reqs=None).ping()
     assert asyncio.run(ping())
@@ -276,7 +281,8 @@ ESCAPES = {
     "asyncpg": lambda: asyncio.run(with_asyncpg()),
     "creator": lambda: with_engine(engine.url, creator=lambda: psycopg2.connect(DEV)),
     "sqlite": lambda: with_engine("sqlite:///dev.sqlite"),
-    "redis": lambda: pinned.set("lost", 1),
+    "redis": lambda: redis.Connection(**DEV_REDIS).send_command("SET", "lost", 1),
+    "child": lambda: subprocess.run(["touch", "dev.sqlite"]),
 }
 
 @pytest.mark.parametrize("name", ESCAPES)
@@ -284,25 +290,26 @@ def test_escape(race, name):
     with contextlib.suppress(Exception):  # as an app with a fallback does
         ESCAPES[name]()
 
-def test_too_late(request):
+@pytest.fixture
+def leaves_a_mess():
+    yield
+    with contextlib.suppress(Exception):
+        ESCAPES["psycopg"]()
+
+def test_a_teardown(race, leaves_a_mess):
+    assert pinned.set("redirected", 1)
+
+def test_too_late(request, race_servers):
     request.getfixturevalue("race")
 
-def test_ordinary_may_connect_anywhere():
-    global opened
-    opened = psycopg2.connect(DEV)
-
-def test_open_connection(race):
-    with_psycopg2(opened)
-
-def test_ordinary_at_the_end():
-    opened.close()
+def test_at_the_end(race_servers):
     assert cards() == [5]
 """
 
 
 def test_a_sqlalchemy_project(run):
     files = SQLALCHEMY | {
-        "conftest.py": WHOLE_SUITE + RELEASED_SCHEMA,
+        "conftest.py": RELEASED_SCHEMA,
         "test_broken.py": without_the_fix(listing("race-sqlalchemy")),
         "test_more.py": SQLALCHEMY_TESTS,
         "test_races.py": listing("race-sqlalchemy"),
@@ -311,12 +318,63 @@ def test_a_sqlalchemy_project(run):
 
     outcomes = run(files)
 
-    escapes = "psycopg", "psycopg2", "asyncpg", "creator", "sqlite", "redis"
+    escapes = "psycopg", "psycopg2", "asyncpg", "creator", "sqlite", "redis", "child"
     expected = {
         "test_broken.test_two_payments_at_once": "To replay it, pass `schedule=",
         "test_more.test_too_late": "Name `race` as an argument",
-        "test_more.test_open_connection": "A connection to PostgreSQL at 127.0.0.1",
+        "test_more.test_a_teardown": "`race_permit = 127.0.0.1:",
         **{f"test_more.test_escape[{name}]": "nothing was sent" for name in escapes},
     }
-    assert (len(outcomes), failures(outcomes)) == (19, set(expected))
+    assert (len(outcomes), failures(outcomes)) == (18, set(expected))
     assert [name for name in expected if expected[name] not in outcomes[name]] == []
+
+
+MIXED = {
+    "conftest.py": "import pytest\n@pytest.fixture(scope='session')\n"
+    "def race_schema(race_servers): pass",
+    "tests/test_shop.py": "def test_race(race): pass\n"
+    "def test_other(): open('ran', 'w')",
+    "tests/races/test_a.py": "def test_race(race): pass",
+}
+
+
+@pytest.mark.parametrize("workers", [(), ("-pxdist.plugin", "-n1")])
+def test_a_mixed_run_is_refused_with_a_command_that_works(
+    postgres_program, tmp_path, workers
+):
+    refused = run_pytest(tmp_path, MIXED, *workers)
+    command = re.search("python -m pytest -p \\S+ (.*)", refused.stdout)[1]
+
+    assert refused.returncode
+    assert "tests/test_shop.py::test_other takes neither" in refused.stdout
+    assert "2 passed" in run_pytest(tmp_path, {}, *command.split()).stdout
+    assert not (tmp_path / "ran").exists()
+
+
+def test_the_plugin_does_not_run_from_a_conftest(tmp_path):
+    files = MIXED | {"conftest.py": f"pytest_plugins = [{PLUGIN[2:]!r}]"}
+
+    done = run_pytest(tmp_path, files)
+
+    assert done.returncode == pytest.ExitCode.USAGE_ERROR
+    assert f"python -m pytest -p {PLUGIN[2:]} tests/races" in done.stderr
+
+
+@pytest.mark.parametrize("file", ["conftest.py", "test_a.py"])
+@pytest.mark.parametrize("handling", ["raise", "pass"])
+def test_an_import_is_guarded_until_the_messages_line_is_added(
+    postgres_program, tmp_path, file, handling
+):
+    seeds = f"import os\ntry: os.system('touch seeded')\nexcept Exception: {handling}\n"
+    files = {"conftest.py": "", "test_a.py": "def test_it(race): pass"}
+    files[file] = seeds + files[file]
+
+    refused = run_pytest(tmp_path, files)
+    line = re.search("`(race_permit = .*?)`", refused.stdout + refused.stderr)[1]
+
+    assert refused.returncode
+    assert not (tmp_path / "seeded").exists()
+    assert (
+        "1 passed" in run_pytest(tmp_path, {"pytest.ini": f"[pytest]\n{line}"}).stdout
+    )
+    assert (tmp_path / "seeded").exists()

@@ -8,6 +8,7 @@ import psycopg
 import pytest
 from racing import (
     assert_fails,
+    assert_inconclusive,
     assert_passes,
     both,
     buy_with_a_lock,
@@ -258,13 +259,18 @@ BATCHES = {
 
 
 @pytest.mark.parametrize("name", BATCHES)
-def test_a_pass_names_a_batch_that_ran_as_one_step(race, db, each, name):
+def test_a_batch_that_ran_as_one_step_gets_no_pass_unless_accepted(
+    race, db, each, name
+):
     db.execute(f"CREATE PROCEDURE sell() LANGUAGE sql AS '{SELL % 1}'")
     callers, invariant = each(BATCHES[name], BATCHES[name]), every_sale_counts(db)
     words = "batch", "CALL sell()" if name == "CALL" else "UPDATE items"
 
-    assert_admits(race.check(callers, invariant), *words)
-    assert_admits(race.check(callers, invariant, schedule="Ann, Bob"), *words)
+    for options in {}, {"schedule": "Ann, Bob"}:
+        refused = race.check(callers, invariant, **options)
+        assert_inconclusive(refused, *words, "`whole_batches=True`")
+        accepted = race.check(callers, invariant, whole_batches=True, **options)
+        assert_admits(accepted, *words)
 
 
 STAFF = """
@@ -312,11 +318,30 @@ def check_staff(race, db, each):
         ),
     ],
 )
-def test_a_pass_names_a_deferred_trigger(db, check_staff, timing, statements):
+def test_two_commits_can_both_pass_a_deferred_trigger(
+    db, check_staff, timing, statements
+):
     db.execute(GUARD.format(timing))
     db.execute("GRANT USAGE ON SCHEMA public TO PUBLIC; GRANT ALL ON staff TO PUBLIC")
 
-    assert_admits(check_staff(*statements), "trigger", "RaiseException")
+    result = check_staff(*statements)
+
+    assert_fails(result)
+    assert sum("deferred triggers → no error" in step for step in result.steps) == 2
+
+
+@pytest.mark.parametrize("statements", [[DEMOTE], ["BEGIN", DEMOTE, "COMMIT"]])
+def test_a_deferred_trigger_that_locks_passes(db, check_staff, statements):
+    locking = "BEGIN PERFORM pg_advisory_xact_lock(1);"
+    function = STAFF[STAFF.index("FUNCTION") :].replace("BEGIN", locking)
+    db.execute(f"CREATE OR REPLACE {function}")
+    db.execute(GUARD.format("INITIALLY DEFERRED"))
+
+    result = check_staff(*statements)
+
+    assert_passes(result)
+    assert "every order" in result.message
+    assert "RaiseException" in result.message
 
 
 def test_the_same_trigger_loses_the_race_if_it_is_not_deferred(db, check_staff):

@@ -117,7 +117,11 @@ def test_each_run_starts_from_the_same_rows_sequences_and_keys(race, db, cache, 
 
     before = state()
     result = race.check(
-        each(change, change), lambda _: len(outside) == 2, setup=setup, preemptions=1
+        each(change, change),
+        lambda _: len(outside) == 2,
+        setup=setup,
+        preemptions=1,
+        whole_batches=True,
     )
     after = state()
     db.execute('DROP SCHEMA "My App" CASCADE')
@@ -288,7 +292,11 @@ def test_a_stuck_caller_is_named_when_a_driver_times_out_first(race, cache, retr
     mutex, address = threading.Lock(), cache.connection_pool.connection_kwargs
     retry = Retry(NoBackoff(), retries)
     client = redis.Redis(
-        address["host"], address["port"], socket_timeout=2, retry=retry
+        address["host"],
+        address["port"],
+        password=address["password"],
+        socket_timeout=2,
+        retry=retry,
     )
 
     def count():

@@ -5,14 +5,13 @@ from functools import cached_property
 from uuid import uuid4
 
 import psycopg
-from runbook import data_directory, needs
+from runbook import needs
 
-from locks_and_quorums.servers import PostgresCluster, wait_until
+from locks_and_quorums.servers import PASSWORD, PostgresCluster, wait_until
 from locks_and_quorums.servers.incidents.schema import SCHEMA, TABLES, fill_redis
 from locks_and_quorums.servers.incidents.shop import Shop
 from locks_and_quorums.servers.processes import free_ports
 
-PASSWORD = "hunter2"
 ROLES = ("web", "oncall", "intern", "app", "reports", "tenant_7")
 # An entry's "You need" paragraph decides what the role `oncall` may do.
 GRANTS = {
@@ -26,10 +25,6 @@ GRANTS = {
     "`CREATEROLE`": "ALTER ROLE oncall CREATEROLE",
     "`ADMIN OPTION`": "GRANT tenant_7 TO oncall WITH ADMIN OPTION",
 }
-AUTHENTICATION = """
-host all,replication postgres 127.0.0.1/32 trust
-host all all 127.0.0.1/32 scram-sha-256
-"""
 # All of this is normal, and must not look like a failure.
 CLUTTER = """
 INSERT INTO charges (id, order_id, idempotency_key, status, captured) VALUES
@@ -132,7 +127,7 @@ class MessyShop(TidyShop):
     operator = "oncall"
     application = "web"
     clutter = CLUTTER
-    pooler_passwords = dict.fromkeys(("postgres", *ROLES), PASSWORD)
+    pooler_users = "postgres", *ROLES
 
     @cached_property
     def postgres(self):
@@ -145,9 +140,8 @@ class MessyShop(TidyShop):
         self.db1.ask("CREATE DATABASE shop OWNER web STRATEGY file_copy")
         self.db2.wait_for_replay()
         for server in (self.db1, self.db2):
-            (data_directory(server) / "pg_hba.conf").write_text(AUTHENTICATION)
             server.set(log_line_prefix="%m [%p] %q%u@%d ", log_lock_waits="on")
-            server.address += f" dbname=shop password={PASSWORD}"
+            server.address += " dbname=shop"
         self.fill()
         self.catch_up()
         return cluster
@@ -172,15 +166,6 @@ class MessyShop(TidyShop):
 
     def send(self, connection, statement):
         super().send(connection, tagged(statement))
-
-    @cached_property
-    def redis_nodes(self):
-        nodes = super().redis_nodes
-        for node in (0, 1):
-            with nodes[node].client(timeout=10) as client:
-                client.config_set("masterauth", PASSWORD)
-                client.config_set("requirepass", PASSWORD)
-        return nodes
 
     def redis_url(self, node=0):
         return f"redis://default:{PASSWORD}@127.0.0.1:{self.redis_nodes[node].port}/1"

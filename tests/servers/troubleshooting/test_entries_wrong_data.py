@@ -13,6 +13,7 @@ from redis import Redis
 from runbook import PAGE, actions, bash, checks, confirm, inline, part, psql
 from shops import TidyShop
 
+from locks_and_quorums.servers import PASSWORD
 from locks_and_quorums.servers.incidents import console
 
 
@@ -167,7 +168,7 @@ KILLED_JOB = """
 import os, signal, sys
 from redis import Redis
 
-with Redis.from_url(sys.argv[1]).lock("lock:invoices"):
+with Redis.from_url(sys.argv[1], password=sys.argv[2]).lock("lock:invoices"):
     os.kill(os.getpid(), signal.SIGKILL)
 """
 
@@ -176,7 +177,7 @@ with Redis.from_url(sys.argv[1]).lock("lock:invoices"):
 def test_a_late_job_runs_again_once_a_dead_runs_lock_is_freed(shop):
     key = "lock:invoices"
     next_run = shop.redis.lock(key, blocking=False)
-    job = [sys.executable, "-c", KILLED_JOB, shop.redis_url()]
+    job = [sys.executable, "-c", KILLED_JOB, shop.redis_url(), PASSWORD]
     assert subprocess.run(job, timeout=60, check=False).returncode == -signal.SIGKILL
     assert not next_run.acquire()
 
@@ -224,7 +225,7 @@ def test_stale_cache(shop):
 def test_a_lease_keeps_the_cache_fresh_only_if_it_refills_from_the_primary(
     shop, source, cached
 ):
-    redis = Redis.from_url(shop.redis_url())
+    redis = Redis.from_url(shop.redis_url(), password=PASSWORD)
     exec(listing("redis-cache-lease"), names := {"r": redis})
     shop.db2.pause_replay()
 

@@ -1,150 +1,26 @@
-"""Turning the plugin on changes no other test without saying so.
+"""What stands in for a project's servers behaves as they do, or nothing runs.
 
 Starting pytest and its servers takes seconds, so each project runs many tests at once.
 """
 
+import re
 import socket
 
 import pytest
-from race_projects import WHOLE_SUITE, run_pytest
+from race_projects import run_pytest
 
 from locks_and_quorums.races.plugin.environment import _without_login
-from locks_and_quorums.servers.postgres import PostgresCluster
 
 
-@pytest.fixture(scope="module")
-def developers(postgres_program, redis_program):
-    """A server on which only a search path or a role protects the developer's rows."""
-    with PostgresCluster() as cluster:
-        cluster.leader.ask("""
-            CREATE TABLE cards AS SELECT generate_series(1, 3) id;
-            CREATE ROLE tester LOGIN;
-            CREATE SCHEMA test AUTHORIZATION tester;
-            CREATE TABLE test.cards (id int);
-            GRANT ALL ON cards, test.cards TO tester""")
-        yield cluster.leader
+@pytest.fixture
+def developers(server, redis_program):
+    return server
 
 
 def run(folder, files, *arguments, **environment):
     done = run_pytest(folder, files, *arguments, **environment)
     print(done.stdout, done.stderr)
     return done
-
-
-CLIENTS = """
-import asyncio, os, subprocess, sys
-import asyncpg, psycopg, psycopg2, pytest
-from locks_and_quorums.races import Race
-
-PORT = os.environ["DEV_PORT"]
-WHO = "SELECT current_user || ' ' || current_schema || ' ' || inet_server_port()"
-
-def ask(connection):
-    cursor = connection.cursor()
-    cursor.execute(WHO)
-    return cursor.fetchone()[0]
-
-async def ask_async(dsn):
-    async with await psycopg.AsyncConnection.connect(dsn) as connection:
-        return (await (await connection.execute(WHO)).fetchone())[0]
-
-def child(dsn):
-    row = f'psycopg.connect("{dsn}").execute("{WHO}").fetchone()'
-    code = f"import psycopg; print(*{row})"
-    done = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True)
-    return done.stdout.strip() or done.stderr
-
-IN_PROCESS = [
-    lambda dsn: ask(psycopg.connect(dsn)),
-    lambda dsn: ask(psycopg2.connect(dsn)),
-    lambda dsn: asyncio.run(ask_async(dsn)),
-]
-
-def test_clients_without_an_address_are_redirected():
-    (who,) = {client("") for client in [*IN_PROCESS, child]}
-    assert who.startswith("postgres public") and not who.endswith(PORT)
-
-def test_a_check_works(race):
-    with psycopg.connect(race.postgres_url, autocommit=True) as db:
-        db.execute("CREATE TABLE t AS SELECT 0 AS n")
-        def add():
-            with psycopg.connect() as own:
-                own.execute("LISTEN idle")
-                own.execute("UPDATE t SET n = n + 1")
-        count = lambda: db.execute("SELECT n FROM t").fetchone()[0]
-        assert race.check({"Ann": add, "Bob": add}, lambda _: count() == 2)
-"""
-KEPT = """
-def test_a_race_of_its_own_gives_the_settings_back():
-    before = dict(os.environ)
-    with Race() as race:
-        race.postgres_url
-    assert dict(os.environ) == before
-
-@pytest.mark.parametrize("client", [*IN_PROCESS, child])
-def test_own_server(client):
-    own = f"host=127.0.0.1 port={PORT} dbname=postgres"
-    assert client(own) == f"tester test {PORT}"
-"""
-
-
-def test_a_client_of_another_server_keeps_its_role_and_schema(developers, tmp_path):
-    files = {"conftest.py": WHOLE_SUITE, "test_a.py": CLIENTS + KEPT}
-    options = "-c search_path=test -c default_transaction_read_only=on"
-
-    done = run(
-        tmp_path,
-        files,
-        DEV_PORT=str(developers.port),
-        PGUSER="tester",
-        PGOPTIONS=options,
-    )
-
-    assert "7 passed in" in done.stdout
-    assert "PGOPTIONS: ignored there" in done.stdout
-
-
-WITHHELD = """
-OWN = f"port={PORT} dbname=postgres"
-
-@pytest.mark.parametrize("client", IN_PROCESS)
-def test_own_server(client):
-    assert client(f"{OWN} sslmode=disable") == f"tester test {PORT}"
-    with pytest.raises(Exception, match="SSL was required"):
-        client(OWN)
-
-def test_an_address_that_may_come_from_pghost():
-    with pytest.raises(RuntimeError, match="plugin has changed PGHOST in"):
-        psycopg.connect(OWN, host=os.environ["PGHOST"])
-
-def test_a_service():
-    with pytest.raises(RuntimeError, match="plugin has changed .*PGSSLMODE"):
-        psycopg.connect("service=shop")
-
-def test_a_child_process():
-    assert "refused_because_the_race_plugin_withheld" in child(f"host=localhost {OWN}")
-
-def test_asyncpg():
-    async def connect():
-        await asyncpg.connect(host="127.0.0.1", port=PORT, database="postgres")
-    with pytest.raises(RuntimeError, match="plugin has changed PGSSLMODE"):
-        asyncio.run(connect())
-"""
-
-
-def test_a_withheld_setting_is_given_back_or_the_client_refused(developers, tmp_path):
-    done = run(
-        tmp_path,
-        {"conftest.py": WHOLE_SUITE, "test_a.py": CLIENTS + WITHHELD},
-        DEV_PORT=str(developers.port),
-        PGHOST="127.0.0.1,localhost",
-        PGSSLMODE="require",
-        PGUSER="tester",
-        PGOPTIONS="-c search_path=test",
-    )
-
-    assert "9 passed in" in done.stdout
-    assert "PGHOST, PGSSLMODE: withheld" in done.stdout
 
 
 FAKES = """
@@ -173,7 +49,7 @@ def shared():
     assert fakeredis.FakeRedis().incr("visits") == 1
 
 @pytest.mark.parametrize("again", range(2))
-def test_fakes_stay_apart(again):
+def test_fakes_stay_apart(again, race_servers):
     async def visit():
         return await fakeredis.FakeAsyncRedis().incr("visits")
     assert asyncio.run(visit()) == 1
@@ -212,13 +88,13 @@ def test_sqlite_in_memory_is_named(race):
 
 
 def test_a_fake_is_left_alone_but_passes_no_check(developers, tmp_path):
-    files = {"conftest.py": WHOLE_SUITE, "test_a.py": FAKES}
+    files = {"test_a.py": FAKES}
 
     done = run(tmp_path, files, "--tb=line", DEV_PORT=str(developers.port))
 
     assert "4 failed, 4 passed in" in done.stdout
     assert done.stdout.count("FAILED test_a.py::test_refused[") == 4
-    assert done.stdout.count("Failed: This check used a fake Redis") >= 4
+    assert done.stdout.count("This check used a fake Redis") >= 4
 
 
 SETTINGS = """
@@ -226,14 +102,14 @@ SECRET_KEY = "test"
 DATABASES = {"default": {"ENGINE": "django.db.backends.sqlite3", "NAME": "dev.sqlite"}}
 """
 TWO_SERVERS = """
-import os, psycopg, redis
+import os, psycopg, pytest, redis
 from django.db import connection
 from sqlalchemy import create_engine, text
 
-def test_backend(db):
+def test_backend(db, race_servers):
     assert connection.vendor == "postgresql"
 
-def test_what_the_second_server_sees():
+def test_what_the_second_server_sees(race):
     merged = os.environ["EXPECTED"] == "merged"
     with psycopg.connect(os.environ["A_URL"]) as first:
         first.execute("CREATE TABLE copied ()")
@@ -252,26 +128,40 @@ def test_what_the_second_server_sees():
     for port, expected in (os.environ["A"], True), (os.environ["B"], merged):
         with redis.Redis("localhost", port) as each:
             assert each.exists("copied") == expected
+    first, second = (redis.from_url(os.environ[n]) for n in ("A_CACHE", "B_CACHE"))
+    listener = first.pubsub()
+    listener.subscribe("news")
+    assert listener.get_message(timeout=10)["type"] == "subscribe"
+    assert second.publish("news", 1) == merged
+    listener.close()
+    second.flushall()
+    assert first.exists("copied") != merged
+
+@pytest.mark.parametrize("again", range(2))
+def test_a_server_that_is_first_used_in_a_check(race, again):
+    shards = redis.from_url(race.redis_url), redis.Redis("third.invalid")
+    def claim(shard):
+        return lambda: bool(shard.set("name", 1, nx=True, ex=600))
+    callers = {"Ann": claim(shards[0]), "Bob": claim(shards[1])}
+    result = race.check(callers, lambda replies: sum(replies.values()) == 1)
+    assert result.ok is (os.environ["EXPECTED"] == "merged")
+    callers = {"Ann": claim(shards[1]), "Bob": claim(shards[1])}
+    once = lambda replies: sum(replies.values()) == 1
+    assert race.check(callers, once)
+    assert race.check(callers, once, faults=["expiry"]).ok is False
+    shards[1].set("name", "left by this test")
 """
-DECLARED = "race_swap_backend = true\nrace_multiple_servers = merge"
-SEPARATE = "race_multiple_servers = separate"
 
 
 @pytest.mark.parametrize(
-    ("settings", "workers", "expected", "warnings"),
-    [
-        ("", "-n1", "merged", 3),
-        pytest.param(DECLARED, "-n0", "merged", 0, marks=pytest.mark.weekly),
-        pytest.param(SEPARATE, "-n0", "apart", 1, marks=pytest.mark.weekly),
-    ],
-    ids=["as released", "declared", "separate"],
+    ("settings", "workers", "expected"),
+    [("", "-n1", "apart"), ("race_multiple_servers = merge", "-n0", "merged")],
 )
-def test_a_swap_or_a_merge_is_listed_and_warns_unless_declared(
-    developers, tmp_path, settings, workers, expected, warnings
+def test_servers_stay_apart_unless_a_merge_is_declared(
+    developers, tmp_path, settings, workers, expected
 ):
     files = {
-        "pytest.ini": f"[pytest]\nfilterwarnings = error::UserWarning\n{settings}",
-        "conftest.py": WHOLE_SUITE,
+        "pytest.ini": f"[pytest]\nrace_swap_backend = true\n{settings}",
         "settings.py": SETTINGS,
         "test_a.py": TWO_SERVERS,
     }
@@ -298,8 +188,8 @@ def test_a_swap_or_a_merge_is_listed_and_warns_unless_declared(
         )
 
     assert done.returncode == 0
-    assert done.stdout.count("RedirectionWarning") == warnings
-    assert ("is configured for" in done.stdout) == ("swap" not in settings)
+    assert "4 passed" in done.stdout
+    assert ("race_multiple_servers=merge" in done.stdout) == (expected == "apart")
     assert "`default`: django.db.backends.sqlite3 dev.sqlite ->" in done.stdout
     for client in "B_URL: PostgreSQL", "SQLAlchemy: PostgreSQL", "redis-py: Redis":
         assert f"{client} localhost:{b}/" in done.stdout
@@ -319,7 +209,65 @@ def test_only_the_login_is_taken_out_of_a_url(login, rest):
 
 @pytest.mark.weekly
 def test_a_mistyped_setting_is_refused(tmp_path):
-    done = run(tmp_path, {"conftest.py": WHOLE_SUITE}, "-orace_multiple_servers=apart")
+    done = run(tmp_path, {}, "-orace_multiple_servers=apart")
 
     assert done.returncode == pytest.ExitCode.USAGE_ERROR
     assert "must be merge or separate" in done.stderr
+
+
+def test_another_backend_is_an_error_until_it_is_declared(developers, tmp_path):
+    files = {
+        "settings.py": SETTINGS,
+        "test_a.py": "def test_it(race, transactional_db): 1",
+    }
+    arguments = "-ppytest_django.plugin", "--ds=settings"
+
+    refused = run(tmp_path, files, *arguments)
+    advice = re.search("pass `(.*?)`", refused.stderr)[1].split()
+
+    assert refused.returncode == pytest.ExitCode.USAGE_ERROR
+    assert "Traceback" not in refused.stderr
+    assert "1 passed" in run(tmp_path, files, *arguments, *advice).stdout
+    assert not (tmp_path / "dev.sqlite").exists()
+
+
+ROLES = """
+import os, pytest
+from sqlalchemy import create_engine, text
+
+engine = create_engine(os.environ["DATABASE_URL"])
+
+@pytest.fixture(scope="session")
+def race_schema(race_servers):
+    with engine.begin() as db:
+        db.execute(text('''CREATE TABLE notes AS SELECT 'ann' AS owner;
+            ALTER TABLE notes ENABLE ROW LEVEL SECURITY'''))
+        if os.environ["ROLE"]:
+            db.execute(text("CREATE ROLE app LOGIN; GRANT ALL ON notes TO app"))
+
+def ask(sql):
+    with engine.begin() as db:
+        return db.scalar(text(sql))
+
+def test_it(race):
+    assert ask("SHOW transaction_isolation") == "serializable"
+    callers = {"Bob": lambda: ask("SELECT * FROM notes")}
+    result = race.check(callers, lambda replies: replies["Bob"] is None)
+    print("The result:", result.ok, result.summary)
+"""
+
+
+@pytest.mark.parametrize(
+    ("role", "said"), [("", "None A caller used `notes`"), ("1", "True")]
+)
+def test_the_apps_isolation_level_and_role_apply(developers, tmp_path, role, said):
+    done = run(
+        tmp_path,
+        {"test_a.py": ROLES},
+        "-s",
+        DATABASE_URL=f"postgresql+psycopg://app:own@127.0.0.1:{developers.port}/shop",
+        PGOPTIONS="-c default_transaction_isolation=serializable",
+        ROLE=role,
+    )
+
+    assert f"The result: {said}" in done.stdout

@@ -1,4 +1,4 @@
-"""Find clients that the app made before the plugin could see it."""
+"""Find clients that the app made before Race could see it."""
 
 import asyncio
 import gc

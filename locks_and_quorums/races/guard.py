@@ -1,0 +1,103 @@
+"""Keep guarded code from everything outside its process, except what is permitted.
+
+A check runs its callers hundreds of times, and restores only Race's own servers.
+"""
+
+import sys
+import traceback
+from collections.abc import Iterator
+from contextlib import ExitStack, contextmanager
+from typing import NoReturn
+
+from .access import Access, spellings
+from .already_open import open_elsewhere
+from .interception import intercepting
+from .places import Stack, place_in
+from .ports import is_starting_a_server
+
+REFUSED = "Race refused an attempt to {action}{place}, so nothing was sent. {advice} "
+STILL_OPEN = (
+    "Your code could {action} through a connection that is already open, so Race ran "
+    "nothing. Close it first. "
+)
+PERMIT = "If it's safe on every run, call `race.permit({!r})` first"
+IN_PYTEST = ", or put `race_permit = {}` in pytest's configuration"
+# These work for Python, the debugger or the test runner, and not for the app.
+TOOLS: tuple[str, ...] = ("ctypes.util.", "platform.", "uuid.", "coverage.")
+TOOLS += ("debugpy.", "pydevd.", "_pydevd_bundle.", "_pydev_bundle.", "ipykernel.")
+TOOLS += ("IPython.core.history.", "pytest_rerunfailures.", "matplotlib.font_manager.")
+_raised: list["Guard"] = []
+
+
+class Refused(RuntimeError):
+    """Guarded code tried to reach something that isn't one of Race's servers."""
+
+
+class Guard:
+    """`refusals` has each message, since an app may hide the error."""
+
+    def __init__(self) -> None:
+        self.refusals: list[str] = []
+        self.is_in_pytest = self.saw_sqlite_in_memory = False
+        self._permits: set[str] = set()
+
+    def permit(self, *names: object) -> None:
+        """Let guarded code reach these addresses, files and commands."""
+        self._permits.update(*map(spellings, names))
+
+    @contextmanager
+    def raised(self) -> Iterator[None]:
+        """Guard every thread during a block. A guard may be up already."""
+        with ExitStack() as cleanup:
+            is_first = not _raised
+            _raised.append(self)
+            cleanup.callback(_raised.remove, self)
+            if is_first:
+                for found in filter(_is_forbidden, open_elsewhere()):
+                    problem = STILL_OPEN.format(action=found.action)
+                    self.refusals.append(problem + _how_to_permit(found))
+                cleanup.enter_context(intercepting(_judge, _note_sqlite_in_memory))
+            yield
+
+
+def refuse(message: str) -> NoReturn:
+    """Stop the code that is running, and fail whatever is guarded."""
+    for guard in set(_raised):
+        guard.refusals.append(message)
+    raise Refused(message)
+
+
+def _judge(tried: Access) -> None:
+    if is_starting_a_server() or not _is_forbidden(tried):
+        return
+    stack = list(traceback.walk_stack(sys._getframe()))
+    if not _comes_from_a_tool(stack):
+        place = place_in(stack)
+        problem = REFUSED.format(**tried._asdict(), place=place and f" ({place})")
+        refuse(problem + _how_to_permit(tried))
+
+
+def _is_forbidden(tried: Access) -> bool:
+    return all(tried.names.isdisjoint(guard._permits) for guard in _raised)
+
+
+def _comes_from_a_tool(stack: Stack) -> bool:
+    """Go by the innermost code that isn't Race's or the standard library's."""
+    for frame, _ in stack:
+        module = f"{frame.f_globals.get('__name__')}."
+        if module.startswith(TOOLS):
+            return True
+        is_standard = module.partition(".")[0] in sys.stdlib_module_names
+        if not (is_standard or module.startswith(f"{__package__}.")):
+            break
+    return False
+
+
+def _how_to_permit(tried: Access) -> str:
+    is_in_pytest = any(guard.is_in_pytest for guard in _raised)
+    return f"{PERMIT.format(tried.name)}{IN_PYTEST.format(tried.name) * is_in_pytest}."
+
+
+def _note_sqlite_in_memory() -> None:
+    for guard in _raised:
+        guard.saw_sqlite_in_memory = True
