@@ -7,9 +7,9 @@ from locks_and_quorums.publishing.hidden_cells import omission_notice, shown_fil
 from locks_and_quorums.publishing.published import withheld
 
 HEADING = """\
-The wheel leaves out these files, which are excluded or which no listed page uses. So
-does the site, except for questions and any file that a page links to. If a page needs
-an unused one, link to it, or write its whole path in a cell:"""
+The wheel leaves out these files, which are excluded or which no listed page uses
+whole. So does the site, except for questions and any file that a page links to. If a
+page needs one, link to it, or write its whole path in a cell:"""
 
 
 def main() -> str | None:

@@ -37,9 +37,9 @@ def test_the_readers_settings_do_not_reach_the_servers():
     with Sandbox() as sandbox:
         server = sandbox.start("env", ["env"], environment={"OURS": "1"})
         server.wait()
-        seen = {line.partition("=")[0] for line in server.log.read_text().splitlines()}
-    assert "OURS" in seen
-    assert not seen & FOREIGN.keys()
+        seen = set(server.log.read_text().splitlines())
+    assert "OURS=1" in seen
+    assert not seen & {f"{name}={value}" for name, value in FOREIGN.items()}
 
 
 @pytest.mark.usefixtures("readers_settings")

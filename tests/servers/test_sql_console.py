@@ -57,7 +57,7 @@ def test_the_server_holds_what_it_would_after_real_psql(pg, capsys, name):
     calls, expected = SEQUENCES[name]
     lines = ["; ".join(call) for call in calls]
     real = subprocess.run(
-        [*shlex.split(connections(pg)[0].command), "--no-psqlrc"],
+        ["env", *shlex.split(connections(pg)[0].command), "--no-psqlrc"],
         input="".join(f"{line};\n" for line in lines),
         capture_output=True,
         text=True,

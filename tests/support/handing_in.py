@@ -3,6 +3,7 @@
 import csv
 import io
 import json
+import sys
 import zipfile
 
 from locks_and_quorums.cli import main
@@ -46,6 +47,8 @@ def write(folder, files):
 
 def grade(folder, *options):
     output = (folder if folder.is_dir() else folder.parent) / "grades.csv"
+    if sys.platform != "linux":
+        options += ("--unconfined",)
     assert main(["grade", str(folder), "--output", str(output), *options]) == 0
     assert output.read_bytes().startswith(b'\xef\xbb\xbf"student"')
     with output.open(encoding="utf-8-sig", newline="") as file:
