@@ -28,7 +28,7 @@ class RedisNodes(Sandbox):
     does not start, ValueError for another `appendfsync`.
     """
 
-    foreign_settings = ("REDIS", "VALKEY")
+    foreign_settings: tuple[str, ...] = ("REDIS", "VALKEY")
 
     server_name = "Redis server"
     terminal_client = TerminalClient.REDIS_CLI

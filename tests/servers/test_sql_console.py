@@ -106,7 +106,7 @@ def test_ask_returns_the_last_result_that_has_columns(pg, sql, value):
 def test_values_and_an_errors_detail_read_as_in_real_psql(pg):
     values = "SELECT true, NULL, ARRAY[1.5], 'infinity'::date, '{\"a\": 1}'::jsonb"
     error = "DO $$BEGIN RAISE 'no' USING DETAIL = 'why', HINT = 'how'; END$$"
-    command = shlex.split(connections(pg)[0].command)
+    command = ["env", *shlex.split(connections(pg)[0].command)]
     real = subprocess.run(
         [*command, "-XAt", "-F", " | ", "-c", values], capture_output=True, text=True
     )

@@ -8,7 +8,6 @@ import sys
 import pytest
 from handing_in import RIGHT, WRONG, grade, notebook, write, zipped
 
-from locks_and_quorums.cli import grade as command
 from locks_and_quorums.cli import main
 from locks_and_quorums.grading import open_task
 from locks_and_quorums.teaching import archives, runner
@@ -120,16 +119,10 @@ def test_a_machine_that_cannot_grade_writes_no_grades(
 ):
     write(tmp_path, {"ann/a.ipynb": notebook(answer), "grades.csv": b"last week"})
     monkeypatch.chdir(tmp_path)
-    monkeypatch.setattr(runner, "_environment", broken(runner._environment))
-    monkeypatch.setattr(command, "why_not_confined", lambda: "")
 
-    assert main(["grade", "."]) == 2
+    assert main(["grade", ".", "--memory", "1"]) == 2
     assert "the course's own solution" in capsys.readouterr().err
     assert (tmp_path / "grades.csv").read_text() == "last week"
-
-
-def broken(environment):
-    return lambda scratch: environment(scratch) | {"PYTHONHOME": scratch}
 
 
 def test_an_answer_that_is_killed_has_no_score(tmp_path):

@@ -7,6 +7,7 @@
  */
 export function isInOwnFolder(element) {
   const folder = element.closest(".jp-NotebookPanel")?.querySelector("[data-edition]")?.getAttribute("data-folder");
+  // @ts-expect-error widget.py defines it
   const own = typeof COURSE_FOLDER === "string" ? COURSE_FOLDER : "";
   return folder === own || !(/** @type {any} */ (globalThis).courseFolders?.has(folder));
 }

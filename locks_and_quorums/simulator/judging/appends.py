@@ -28,6 +28,7 @@ class JoinedAppends:
         gaps = [*_gaps_before(operations), True]
 
         def is_alone(index: int) -> bool:
+            """Say whether it's a completed append that overlaps nothing."""
             each = operations[index]
             is_append = each.name == "append" and isinstance(each.args[1], str)
             return is_append and each.ret is not None and all(gaps[index : index + 2])

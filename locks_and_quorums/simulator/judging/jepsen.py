@@ -81,6 +81,7 @@ def _in_time(pairs: Pairs, where: str) -> Pairs:
     }
 
     def timed(event: Event) -> Event:
+        """Only an event that ends an operation without a result needs no time."""
         if event.time is not None:
             return event._replace(position=ranks[event.time])
         if event.kind in ("invoke", "ok"):

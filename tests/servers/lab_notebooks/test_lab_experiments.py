@@ -32,8 +32,8 @@ LABS = [
 CLUSTER = re.compile(r"lab\.enter_context\(\s*(PostgresCluster|RedisNodes|EtcdCluster)")
 # What to add to a line from "Connect from a terminal", and the server's response.
 PROBES = {
-    r"^\S*psql'? -h .*": (" -XAtc 'SELECT 6 * 7'", "42"),
-    r"^\S*-cli'? -p .*": (" PING", "PONG"),
+    r"^PGPASSWORD=\w+ \S*psql'? -h .*": (" -XAtc 'SELECT 6 * 7'", "42"),
+    r"^REDISCLI_AUTH=\w+ \S*-cli'? -p .*": (" PING", "PONG"),
     r"^alias \w+1=.*": ("\n{alias} put probe 1", "OK"),
 }
 
@@ -164,7 +164,7 @@ def test_the_setup_repeats_and_says_how_to_connect(lab):
     connected = set()
     for pattern, (probe, response) in PROBES.items():
         for line in re.findall(pattern, terminal, re.MULTILINE):
-            if line.startswith("redis-cli"):
+            if " redis-cli " in line:
                 assert "isn't installed" in terminal
             else:
                 alias = line.removeprefix("alias ").partition("=")[0]

@@ -85,7 +85,7 @@ def test_a_row_of_the_chapters_table_that_differs_is_printed(lab, capsys):
 def test_a_reader_holds_up_the_queue_from_psql(lab, capsys):
     run_cells(lab, "blockers")
     (connection,) = connections(lab["pg"])
-    command = [*shlex.split(connection.command), "--no-psqlrc"]
+    command = ["env", *shlex.split(connection.command), "--no-psqlrc"]
     steps = [(listing("hold-up-the-queue"), 0), ("ROLLBACK;", 1)]
     with Popen(command, stdin=PIPE, stdout=PIPE, text=True) as psql:
         for typed, claimed in steps:

@@ -271,6 +271,7 @@ def test_the_entry_explains_the_reply_of_a_wrong_redis_database(shared, name, re
 @pytest.mark.parametrize("without_postgres", [TidyShop], indirect=True)
 def test_after_a_failed_login_redis_cli_reads_database_0(without_postgres):
     shop, name = without_postgres, "stale-cache"
+    shop.redis.config_set("requirepass", "")  # as many a cache is left
     mistyped = f"redis://shop:wrong@127.0.0.1:{shop.redis_nodes[0].port}/1"
     output = bash(shop, checks(name)[1][1], REDIS_URL=mistyped)
 

@@ -214,7 +214,7 @@ def test_a_disagreement_that_cannot_change_the_verdict_gets_a_warning(text, stat
     ],
 )
 def test_a_disagreement_that_can_change_the_verdict_gets_none(rows):
-    report = check_history(events(*rows))
+    report = check_history(events(*rows, clock=lambda time: time))
 
     assert report.status == "bad input"
     assert "Sort the events by time" in report.message
