@@ -112,12 +112,32 @@ def test_the_verdict_on_nine_mid_level_points_and_five_senior(mid, senior, verdi
     assert text.startswith(verdict)
 
 
-def test_choosing_an_unscored_version_keeps_the_score_and_outlasts_an_import():
-    driver = """const { record, displaced } = combine("mock", ...input, true);
-      const again = mergeRecords("mock", { ...record, at: 40 }, input[1]);
-      console.log(JSON.stringify([displaced ?? null, again]));"""
+def test_a_chosen_draft_goes_on_as_a_retake_so_both_scores_outlast_imports():
+    driver = """const [draft, first] = input;
+      const chosen = combine("mock", asChosenAttempt(draft, first), first);
+      const record = { ...chosen.record, at: 40 };
+      const scored = { ...record, scored: true, notes: "second" };
+      console.log(JSON.stringify(chosen));
+      for (const pair of [[record, first], [record, draft], [scored, first]])
+        console.log(JSON.stringify(mergeRecords("mock", ...pair)));"""
 
-    ((displaced, again),) = run_script(STUDY / "merge.js", driver, [DRAFT, FIRST])
+    results = list(run_script(STUDY / "merge.js", driver, [DRAFT, FIRST]))
 
-    assert displaced is None
-    assert again == {"record": DRAFT | {"at": 40, "earlier": [FIRST]}}
+    assert [each["record"]["notes"] for each in results] == [*["fir"] * 3, "second"]
+    assert [each["record"]["earlier"] for each in results] == [[FIRST]] * 4
+    assert not any("displaced" in each for each in results)
+
+
+def test_an_import_keeps_every_attempt_of_a_browser_that_started_from_this_one():
+    second = FIRST | {"at": 30, "notes": "second", "earlier": [FIRST]}
+    driver = """const [local, record] = input;
+      const key = recordKey("mock", "design-auction");
+      writeStored(key, JSON.stringify(local));
+      const records = [{ kind: "mock", id: "design-auction", record }];
+      const basedOn = [fingerprint(key, parseAnyKind("mock", readStored(key)).record)];
+      mergeProgress({ records, raw: [], basedOn });
+      console.log(JSON.stringify(savedConflicts().map((each) => each.record)));"""
+
+    (kept,) = run_script(STUDY / "progress-file.js", driver, [DRAFT, second], STORAGE)
+
+    assert [each["notes"] for each in kept] == ["first"]

@@ -121,6 +121,7 @@ def test_a_damaged_link_changes_nothing_and_is_told(reader, hash):
 @pytest.mark.parametrize("number", [COUNT, TASK])
 def test_a_link_keeps_the_draft_that_it_replaces(cells, number):
     cells.take(number, "# mine")
+    cells.take(number, "# a stranger's")
     cells.take(number, "# a friend's")
     cells.reader.reload()
     cells.edit(number)

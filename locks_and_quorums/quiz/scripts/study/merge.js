@@ -62,38 +62,49 @@ function combineQuizzes(newer, older) {
 
 /** @typedef {{at: number | null, attempt?: string | null, earlier?: MockAttempt[] | null} & Record<string, unknown>} MockAttempt */
 
+/** @type {(one: MockAttempt) => (other: MockAttempt) => boolean} */
+const isVersionOf = (one) => (other) => (one.attempt ?? "") === (other.attempt ?? "");
+/** @type {(record: MockAttempt) => MockAttempt[]} */
+const attemptsOf = ({ earlier, ...current }) => [current, ...(earlier ?? [])];
+/** @type {(record: any, version: any) => boolean} */
+export const hasAttempt = (record, version) => attemptsOf(record).some((each) => canonical(each) === canonical(version));
+
+/**
+ * A score is never replaced, so an unscored version of a scored attempt goes on as a retake.
+ * @type {(chosen: MockAttempt, record: MockAttempt) => MockAttempt}
+ */
+export function asChosenAttempt(chosen, record) {
+  const isRetake = !chosen.scored && attemptsOf(record).filter(isVersionOf(chosen)).some(({ scored }) => scored);
+  return isRetake ? { ...chosen, attempt: `${chosen.attempt ?? ""}-${chosen.at}` } : chosen;
+}
+
 /**
  * Joins two copies of a mock interview, attempt by attempt. Where both have one attempt, the
- * scored or else the later version stays, and the other is displaced. If the reader `isChoosing`
- * an unscored version, the score stays among the earlier attempts.
- * @type {(winner: MockAttempt, loser: MockAttempt, isChoosing: boolean) => {record: MockAttempt, displaced?: MockAttempt}}
+ * scored or else the later version stays, and the other is displaced.
+ * @type {(winner: MockAttempt, loser: MockAttempt) => {record: MockAttempt, displaced?: MockAttempt}}
  */
-function combineMocks({ earlier: winners, ...winner }, { earlier: losers, ...loser }, isChoosing) {
-  /** @type {(one: MockAttempt) => (other: MockAttempt) => boolean} */
-  const isVersionOf = (one) => (other) => (one.attempt ?? "") === (other.attempt ?? "");
+function combineMocks({ earlier: winners, ...winner }, { earlier: losers, ...loser }) {
   /** @type {(version: MockAttempt) => string} */
   const work = (version) => canonical(Object.fromEntries(Object.entries({ ...version, at: null, deadline: null, paused: null }).filter(([, value]) => !isUnset(value))));
   const others = [loser, ...(winners ?? []), ...(losers ?? [])].sort((one, other) => changedAt(other) - changedAt(one));
-  const keepsPlace = isChoosing || winners?.some((each) => each.scored && isVersionOf(winner)(each));
-  /** @type {(version: MockAttempt) => number} */
-  const rank = (version) => (version.scored || (version === winner && keepsPlace) ? 0 : 1);
-  const versions = [winner, ...others].filter((each, index, list) => list.findIndex((other) => work(other) === work(each)) === index).sort((one, other) => rank(one) - rank(other));
+  const versions = [winner, ...others].filter((each, index, list) => list.findIndex((other) => work(other) === work(each)) === index).sort((one, other) => Number(!one.scored) - Number(!other.scored));
   // A device that hasn't heard of a retake doesn't reopen the attempt before it.
   const isRetaken = losers?.some(isVersionOf(winner)) && !winners?.some(isVersionOf(loser));
   const current = versions.find(isVersionOf(isRetaken ? loser : winner));
   // Only one version can be displaced, so any others stay among the earlier attempts.
-  const outdated = versions.filter((each) => versions.some((other, index) => index < versions.indexOf(each) && isVersionOf(each)(other) && (other.scored || !each.scored)));
+  const outdated = versions.filter((each) => versions.find(isVersionOf(each)) !== each);
   const displaced = outdated.find(isVersionOf(current)) ?? outdated[0];
   const earlier = versions.filter((each) => each !== current && each !== displaced).sort((one, other) => changedAt(one) - changedAt(other));
-  return { record: { ...current, at: winner.at, ...((earlier.length || winners) && { earlier }) }, displaced };
+  const isInUse = displaced && work({ ...displaced, attempt: current.attempt }) === work(current);
+  return { record: { ...current, at: winner.at, ...((earlier.length || winners) && { earlier }) }, displaced: isInUse ? undefined : displaced };
 }
 
 // Returns { record, displaced }. Logs are joined, and other fields come from `winner`.
 // `displaced` is `loser` if it has something that the result couldn't hold.
-export function combine(kind, winner, loser, isChoosing = false) {
+export function combine(kind, winner, loser) {
   if (canonical(undated(winner)) === canonical(undated(loser))) return { record: winner };
   if (kind === "quiz") return combineQuizzes(winner, loser);
-  if (kind === "mock") return combineMocks(winner, loser, isChoosing);
+  if (kind === "mock") return combineMocks(winner, loser);
   if (!LOGS.has(kind)) return { record: winner, displaced: loser };
   const [log, identify] = LOGS.get(kind);
   const absorbed = ["at", log];

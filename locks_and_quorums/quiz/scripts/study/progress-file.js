@@ -7,7 +7,7 @@ import { isKnownKind, parseRecord, readRecord, recordIds, stamp } from "../../..
 import { CORRECTIONS_KEY } from "./clock.js";
 import { currentDay, isoDay } from "./days.js";
 import { LINEAGE_KEY, fingerprint, fingerprintsIn, importedVersions } from "./lineage.js";
-import { canonical, combine, isNewer, mergeRecords } from "./merge.js";
+import { asChosenAttempt, canonical, combine, hasAttempt, isNewer, mergeRecords } from "./merge.js";
 import { quizEvent } from "./quiz-state.js";
 import { settingProblem } from "./setting-values.js";
 import { byId, el } from "./ui.js";
@@ -166,7 +166,8 @@ function planImport({ records, raw, basedOn }) {
     const merged = local === null ? { record: imported } : mergeRecords(kind, local, imported);
     const { record, displaced } = merged;
     // The other browser started from this version, so it is superseded and not in conflict.
-    const isSuperseded = () => isNewer(imported, local) && ancestors.has(fingerprint(key, local));
+    // That isn't so for a mock interview's attempt which that browser still has.
+    const isSuperseded = () => isNewer(imported, local) && ancestors.has(fingerprint(key, local)) && !hasAttempt(imported, displaced);
     if (displaced !== undefined && !isSuperseded()) keepConflict({ kind, id, record: displaced });
     if (canonical(record) === canonical(local)) continue;
     if (kind === "quiz") quizzes.set(id, merged);
@@ -202,7 +203,7 @@ export async function importProgress(file) {
 // a quiz, which are joined instead.
 export function restoreConflict({ slot, kind, id, record: wanted }) {
   const { record: current } = parseAnyKind(kind, readStored(recordKey(kind, id)));
-  const merged = combine(kind, wanted, current ?? wanted, true);
+  const merged = combine(kind, kind === "mock" && current ? asChosenAttempt(wanted, current) : wanted, current ?? wanted);
   const { record, displaced } = merged;
   // The new time keeps the next import from reversing the reader's choice.
   const chosen = record.constructor === Object ? { ...record, at: Date.now() } : record;

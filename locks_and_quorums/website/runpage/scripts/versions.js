@@ -25,7 +25,7 @@ export const versions = {
     this.isOutdated = isOutdated;
     this.put(text);
     if ([text, this.book].includes(edit.mine)) return;
-    this.save({ mine: text, older: [edit, ...this.saved.older.filter(({ mine }) => mine !== edit.mine)] });
+    this.save({ mine: text, older: [...this.saved.older.filter(({ mine }) => mine !== edit.mine), edit] });
     this.paintEdit();
     if (this.editor) this.showOlder();
   },
@@ -40,9 +40,10 @@ export const versions = {
     };
     const isOutdated = this.isForAnotherModel(older);
     const words = older.book === this.book && !isOutdated
-      ? "You also saved this version of the cell, in another tab or on an earlier visit."
+      ? "You also have this version of the cell."
       : `This ${isOutdated ? "model" : "cell"} has changed since you edited it. Here is the version you saved.`;
-    this.notice(words, [codeBlock(older.mine)], [
+    const count = this.saved.older.length;
+    this.notice(count > 1 ? `${words} It's the first of ${count}, and either button shows the next.` : words, [codeBlock(older.mine)], [
       ["Use this version", () => { this.replace(older.mine, isOutdated); decided(); }],
       ["Discard this version", decided],
     ]);
