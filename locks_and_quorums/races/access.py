@@ -16,15 +16,16 @@ PYTHON = re.compile(r"python[\d.]*")
 INTERPRETERS = ("python", "sh", "bash", "node")
 TO_A_SERVER = (
     "If that is PostgreSQL or Redis, give its client `postgres_url` or `redis_url`. "
-    "Otherwise, replace the client with a mock."
+    "If your tests started it, permit its URL, such as `live_server.url`. Otherwise, "
+    "replace the client with a mock."
 )
 TO_A_FILE = (
     "Race can order only PostgreSQL's and Redis's requests, so give your app a "
     "PostgreSQL URL for these tests."
 )
 TO_A_PROCESS = (
-    "Race can't guard a child process, so do its work in Python, or make sure that it "
-    "uses only Race's URLs."
+    "Do its work in Python, where it's guarded. A permitted child isn't: one that "
+    "reads a `.env` or settings file would change the servers named there."
 )
 
 

@@ -18,14 +18,22 @@ from .live_objects import instances_of, optional
 from .ports import is_throwaway
 
 SQLITE = b"SQLite format 3\0"
+SUFFIXES = (".db", ".sqlite", ".sqlite3")
 TOOLS_FILES = ("history.sqlite", ".coverage")  # IPython's and coverage.py's
 
 
 def open_elsewhere() -> list[Access]:
-    """Return the connections to other PostgreSQL servers, and to SQLite's files."""
-    if [*_libpq_connections(), *_database_files()]:
+    """Return the connections to other PostgreSQL servers, and to SQLite's files.
+
+    With uvloop, any other server counts too, because it sends from C.
+    """
+
+    def find() -> list[Access]:
+        return [*_libpq_connections(), *_uvloop_connections(), *_database_files()]
+
+    if find():
         gc.collect()  # nothing may refer to them any more
-        return [*_libpq_connections(), *_database_files()]
+        return find()
     return []
 
 
@@ -67,14 +75,29 @@ def _libpq_connections() -> Iterator[Access]:
     return filter(None, map(libpq_access, instances_of(*kinds)))
 
 
+def _uvloop_connections() -> Iterator[Access]:
+    if not (uvloop := sys.modules.get("uvloop.loop")):
+        return
+    for each in instances_of(uvloop.TCPTransport, uvloop.UnixTransport):
+        if each.is_closing() or not (there := each.get_extra_info("peername")):
+            continue
+        if not isinstance(there, tuple):
+            yield access.unix_socket(there)
+        elif not (
+            is_throwaway(*there[:2]) or is_inbound(each.get_extra_info("sockname")[1])
+        ):
+            yield access.connection([there[0]], there[1])
+
+
 def _database_files() -> Iterator[Access]:
     for number in _descriptors(stat.S_IFREG):
         # Through its own descriptor, because closing another would drop its locks.
         with suppress(OSError):
-            if os.pread(number, len(SQLITE), 0) == SQLITE:
-                path = _path_of(number)
+            start, path = os.pread(number, len(SQLITE), 0), Path(_path_of(number))
+            # A new database has no header until its first write.
+            if start == SQLITE or (not start and path.suffix in SUFFIXES):
                 found = access.database_file(path)
-                if found and not Path(path).name.startswith(TOOLS_FILES):
+                if found and not path.name.startswith(TOOLS_FILES):
                     yield found
 
 

@@ -26,14 +26,16 @@ NO_READS = (
     "what was already in memory."
 )
 UNDIVIDED = (
-    "No order failed, but that is no pass. {} Send those statements one at a time, or "
-    "pass `whole_batches=True` to check only the orders around them."
+    "No order failed, but that is no pass. {} Send those statements one at a time "
+    "(with an ORM, flush after each change), or pass `whole_batches=True` to check "
+    "only the orders around them."
 )
 BYPASSED = (
-    "A caller used `{}` as a superuser, to whom its row-level security doesn't apply, "
-    "so this isn't how your app runs. Create its role along with the tables "
-    "(`CREATE ROLE app LOGIN`, and its grants), and have it log in under that name, "
-    "with the same password."
+    "A caller used `{}` as a superuser, its owner or another role that bypasses its "
+    "row-level security. Create your app's role after the tables (`CREATE ROLE app "
+    "LOGIN`, and its grants), and have it log in under that name, with the same "
+    "password. If your app bypasses the policies in production too, disable row-level "
+    "security on that table for these tests."
 )
 
 

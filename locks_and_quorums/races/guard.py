@@ -3,6 +3,7 @@
 A check runs its callers hundreds of times, and restores only Race's own servers.
 """
 
+import shlex
 import sys
 import traceback
 from collections.abc import Iterator
@@ -20,8 +21,8 @@ STILL_OPEN = (
     "Your code could {action} through a connection that is already open, so Race ran "
     "nothing. Close it first. "
 )
-PERMIT = "If it's safe on every run, call `race.permit({!r})` first"
-IN_PYTEST = ", or put `race_permit = {}` in pytest's configuration"
+PERMIT = "If it's safe on every run, call `race.permit({!r})` first."
+IN_PYTEST = "If it's safe on every run, add `--race-permit={}` to pytest's command."
 # These work for Python, the debugger or the test runner, and not for the app.
 TOOLS: tuple[str, ...] = ("ctypes.util.", "platform.", "uuid.", "coverage.")
 TOOLS += ("debugpy.", "pydevd.", "_pydevd_bundle.", "_pydev_bundle.", "ipykernel.")
@@ -38,12 +39,21 @@ class Guard:
 
     def __init__(self) -> None:
         self.refusals: list[str] = []
-        self.is_in_pytest = self.saw_sqlite_in_memory = False
+        self.is_outside_a_test = self.saw_sqlite_in_memory = False
         self._permits: set[str] = set()
 
     def permit(self, *names: object) -> None:
         """Let guarded code reach these addresses, files and commands."""
         self._permits.update(*map(spellings, names))
+
+    @contextmanager
+    def temporary_permits(self) -> Iterator[None]:
+        """Withdraw what is permitted during a block."""
+        before = set(self._permits)
+        try:
+            yield
+        finally:
+            self._permits = before
 
     @contextmanager
     def raised(self) -> Iterator[None]:
@@ -94,8 +104,9 @@ def _comes_from_a_tool(stack: Stack) -> bool:
 
 
 def _how_to_permit(tried: Access) -> str:
-    is_in_pytest = any(guard.is_in_pytest for guard in _raised)
-    return f"{PERMIT.format(tried.name)}{IN_PYTEST.format(tried.name) * is_in_pytest}."
+    if any(guard.is_outside_a_test for guard in _raised):
+        return IN_PYTEST.format(shlex.quote(tried.name))
+    return PERMIT.format(tried.name)
 
 
 def _note_sqlite_in_memory() -> None:

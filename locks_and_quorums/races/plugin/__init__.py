@@ -9,6 +9,7 @@ redirects and guards the whole process, from before `conftest.py` imports the ap
 from collections.abc import Generator, Iterator
 from contextlib import suppress
 from typing import Any
+from unittest.mock import patch
 
 import pytest
 
@@ -38,7 +39,8 @@ def race(request: pytest.FixtureRequest) -> Iterator[Race]:
         pytest.fail(ASKED_LATE, pytrace=False)
     # A pooled connection may be from before `race_schema` created the app's role.
     suite.close_connections()
-    yield suite.race
+    with suite.guard.temporary_permits():
+        yield suite.race
     suite.close_connections()  # before Django's flush, which would wait for them
 
 
@@ -130,9 +132,11 @@ def pytest_fixture_setup(
 @pytest.hookimpl(wrapper=True, trylast=True)
 def pytest_runtest_call(item: pytest.Item) -> Generator[None, None, None]:
     """Fail a race test that hides its data from the callers."""
-    if item.config.stash[SUITE].in_race_test:
+    suite = item.config.stash[SUITE]
+    if suite.in_race_test:
         django_project.require_no_transaction()
-    yield
+    with patch.object(suite.guard, "is_outside_a_test", not suite.in_race_test):
+        yield
 
 
 @pytest.hookimpl(wrapper=True, trylast=True)

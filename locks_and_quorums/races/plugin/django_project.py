@@ -57,6 +57,7 @@ class Connections:
                 continue
             place = tuple(str(old.settings_dict[k]) for k in PLACE)
             # Aliases of one database share a test database, as they do in Django.
+            place = place[-1:] if log.merges_servers else place
             key = place if old.vendor == "postgresql" else alias
             name = names.setdefault(key, f"django_{alias}")
             if old.vendor == "postgresql":

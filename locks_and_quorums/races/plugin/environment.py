@@ -3,6 +3,7 @@
 import os
 import re
 from contextlib import suppress
+from typing import Any
 from urllib.parse import SplitResult, parse_qsl, quote, unquote, urlencode, urlsplit
 
 import pytest
@@ -22,13 +23,21 @@ AFTER_THE_LOGIN = re.compile(
 
 
 def redirect(stand_ins: StandIns, patch: pytest.MonkeyPatch) -> None:
-    """Rewrite every URL, for the app and the processes that it starts."""
+    """Rewrite every URL, and each that is set later, as from a `.env` file."""
+    set_variable = type(os.environ).__setitem__
+
+    def redirecting(environment: Any, name: Any, value: Any) -> None:
+        if isinstance(value, str) and URL.match(value):
+            # A URL that can't be read stays as it is, and the guard refuses its use.
+            with suppress(ValueError):
+                value = _redirected(name, value, stand_ins)
+        set_variable(environment, name, value)
+
+    patch.setattr(type(os.environ), "__setitem__", redirecting)
     # The first server of each kind is the one that `race` names.
     for name in sorted(os.environ, key=lambda name: (name not in USUAL, name)):
         if URL.match(value := os.environ[name]):
-            # A URL that can't be read stays as it is, and the guard refuses its use.
-            with suppress(ValueError):
-                patch.setenv(name, _redirected(name, value, stand_ins))
+            patch.setenv(name, value)
 
 
 def _without_login(url: str) -> str:

@@ -6,11 +6,11 @@ import pytest
 
 from ..guard import refuse
 
-SWAP, SERVERS, PERMIT = "race_swap_backend", "race_multiple_servers", "race_permit"
+SWAP, SERVERS = "race_swap_backend", "race_multiple_servers"
 SWAPPED = (
     "Django's database `{}` is configured for {}, and Race runs only on PostgreSQL, "
     "where your code can behave differently. If it's PostgreSQL that you deploy on, "
-    f"pass `-o {SWAP}=true`, or put `{SWAP} = true` in pytest's configuration."
+    f"pass `-o {SWAP}=true`."
 )
 SEPARATE = (
     "Separate servers stayed separate. If one is another's replica, or the same server "
@@ -19,7 +19,7 @@ SEPARATE = (
 
 
 def add_settings(parser: pytest.Parser) -> None:
-    """Declare the settings that a project can put in pytest's configuration."""
+    """Declare the plugin's settings and its option."""
     parser.addini(
         SWAP,
         "let Race run a Django project's other backend on PostgreSQL",
@@ -29,8 +29,11 @@ def add_settings(parser: pytest.Parser) -> None:
     parser.addini(
         SERVERS, "`merge` servers, or keep them `separate`", default="separate"
     )
-    parser.addini(
-        PERMIT, "what race tests may reach, one on each line", type="linelist"
+    parser.addoption(
+        "--race-permit",
+        action="append",
+        metavar="NAME",
+        help="an address, a SQLite file or a command that the whole run may reach",
     )
 
 
@@ -40,7 +43,7 @@ class Redirections:
     def __init__(self, config: pytest.Config) -> None:
         self._config = config
         self._lines: set[str] = set()
-        self.permits: list[str] = config.getini(PERMIT)
+        self.permits: list[str] = config.known_args_namespace.race_permit or []
         try:
             self._wants_swap = config.getini(SWAP)
         except ValueError:

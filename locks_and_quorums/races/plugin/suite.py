@@ -1,8 +1,8 @@
 """One test process's servers, and what begins and ends with each race test."""
 
 import os
-from collections.abc import Mapping
-from contextlib import ExitStack, suppress
+from collections.abc import Iterator, Mapping
+from contextlib import ExitStack, contextmanager, suppress
 from typing import Any
 
 import pytest
@@ -80,8 +80,8 @@ class Suite:
         for start in servers.postgres_url, servers.redis_url:
             with suppress(MissingServer):  # raised again if the project needs it
                 start()
-        self._patch = patch = cleanup.enter_context(pytest.MonkeyPatch.context())
-        self._stand_ins = stand_ins = StandIns(servers, log, before)
+        patch = cleanup.enter_context(pytest.MonkeyPatch.context())
+        stand_ins = StandIns(servers, log, before)
         loop = self.race._app_loop
         self._django = django_project.Connections(stand_ins, log, patch, cleanup)
         self._pools: list[Engines | RedisPools | django_project.Connections] = [
@@ -91,20 +91,20 @@ class Suite:
         ]
         if stand_ins.has_postgres:
             LibpqDefaults(servers, stand_ins, log).set_environment(before, patch)
-        servers.guard.is_in_pytest = True
-        servers.guard.permit(*log.permits)
-        cleanup.enter_context(servers.guard.raised())
+        self.guard = servers.guard
+        self.guard.is_outside_a_test = True
+        self.guard.permit(*log.permits)
+        cleanup.enter_context(self.guard.raised())
+        with _needing_servers():
+            environment.redirect(stand_ins, patch)
         self.redirect_settings()
         self.in_race_test = False
         self._saved: SavedData | None = None
 
     def redirect_settings(self) -> None:
-        """Redirect what has been loaded so far, as from a `.env` file."""
-        try:
-            environment.redirect(self._stand_ins, self._patch)
+        """Redirect Django's databases, if its settings have been loaded."""
+        with _needing_servers():
             self._django.redirect()
-        except MissingServer as error:
-            raise pytest.UsageError(str(error)) from None
 
     @property
     def has_saved_data(self) -> bool:
@@ -114,12 +114,12 @@ class Suite:
     @property
     def refusal(self) -> str:
         """Return what was refused and hasn't failed anything yet, or ""."""
-        return "\n\n".join(dict.fromkeys(self._servers.guard.refusals))
+        return "\n\n".join(dict.fromkeys(self.guard.refusals))
 
     def take_refusal(self) -> str:
         """Return that once."""
         refusal = self.refusal
-        self._servers.guard.refusals.clear()
+        self.guard.refusals.clear()
         return refusal
 
     def require_no_refusal(self) -> None:
@@ -156,3 +156,11 @@ class Suite:
         """Close what the callers left open."""
         for each in self._pools:
             each.close_idle()
+
+
+@contextmanager
+def _needing_servers() -> Iterator[None]:
+    try:
+        yield
+    except MissingServer as error:
+        raise pytest.UsageError(str(error)) from None

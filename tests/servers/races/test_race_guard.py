@@ -18,6 +18,7 @@ import psycopg
 import psycopg2
 import pytest
 import redis
+import uvloop
 from racing import assert_inconclusive, both, stock
 
 from locks_and_quorums.races import Race
@@ -203,9 +204,7 @@ def test_pgoptions_choose_the_isolation_level(postgres_program, monkeypatch):
         assert db.execute("SHOW transaction_isolation").fetchone() == ("serializable",)
 
 
-def test_only_a_table_whose_policies_a_superuser_escapes_prevents_a_pass(
-    race, db, each
-):
+def test_only_a_table_whose_policies_are_bypassed_prevents_a_pass(race, db, each):
     db.execute("CREATE TABLE notes (); ALTER TABLE notes ENABLE ROW LEVEL SECURITY")
     db.execute("GRANT USAGE ON SCHEMA public TO PUBLIC; GRANT ALL ON notes TO PUBLIC")
 
@@ -216,7 +215,41 @@ def test_only_a_table_whose_policies_a_superuser_escapes_prevents_a_pass(
 
     assert_inconclusive(check("SELECT FROM notes"), "`notes`", "CREATE ROLE")
     assert check("SELECT FROM items")
-    assert check("SET ROLE pg_database_owner", "SELECT FROM notes")
+    as_a_role = "SET ROLE pg_database_owner", "SELECT FROM notes"
+    assert check(*as_a_role)
+    db.execute("ALTER TABLE notes OWNER TO pg_database_owner")
+    assert_inconclusive(check(*as_a_role), "`notes`", "its owner")
+
+
+def test_a_column_may_have_any_name(race, db, each):
+    db.execute("CREATE TABLE notes (t text)")
+    callers = each(lambda c: c.execute("INSERT INTO notes VALUES ('hello')"))
+
+    assert race.check(callers, lambda _: False).ok is False
+
+
+def test_a_sqlite_file_that_is_open_and_still_empty_is_refused(race, tmp_path):
+    with closing(sqlite3.connect(tmp_path / "new.db", check_same_thread=False)) as own:
+        callers = {"Ann": lambda: own.execute("CREATE TABLE jobs (id int)")}
+        result = race.check(callers, lambda _: True)
+
+    assert_inconclusive(result, "new.db", "already open")
+    assert (tmp_path / "new.db").read_bytes() == b""
+
+
+def test_a_connection_that_uvloop_has_open_is_refused(race, own):
+    async def check():
+        connection = await asyncpg.connect(own.url)
+
+        async def add_a_job():
+            await connection.execute(INSERT)
+
+        result = await race.check_async({"Ann": add_a_job}, lambda _: True)
+        await connection.close()
+        return result
+
+    assert_inconclusive(uvloop.run(check()), "already open")
+    assert own.writes() == 0
 
 
 @pytest.mark.parametrize("password", [None, "guess"])

@@ -322,7 +322,7 @@ def test_a_sqlalchemy_project(run):
     expected = {
         "test_broken.test_two_payments_at_once": "To replay it, pass `schedule=",
         "test_more.test_too_late": "Name `race` as an argument",
-        "test_more.test_a_teardown": "`race_permit = 127.0.0.1:",
+        "test_more.test_a_teardown": "`--race-permit=127.0.0.1:",
         **{f"test_more.test_escape[{name}]": "nothing was sent" for name in escapes},
     }
     assert (len(outcomes), failures(outcomes)) == (18, set(expected))
@@ -370,11 +370,35 @@ def test_an_import_is_guarded_until_the_messages_line_is_added(
     files[file] = seeds + files[file]
 
     refused = run_pytest(tmp_path, files)
-    line = re.search("`(race_permit = .*?)`", refused.stdout + refused.stderr)[1]
+    line = re.search("`(--race-permit=.*?)`", refused.stdout + refused.stderr)[1]
 
     assert refused.returncode
     assert not (tmp_path / "seeded").exists()
-    assert (
-        "1 passed" in run_pytest(tmp_path, {"pytest.ini": f"[pytest]\n{line}"}).stdout
-    )
+    assert "1 passed" in run_pytest(tmp_path, {}, line).stdout
     assert (tmp_path / "seeded").exists()
+
+
+LATE_URL = """
+import os, psycopg, pytest
+
+os.environ.setdefault("SHOP_URL", "postgresql://db.invalid/shop")  # as dotenv does
+URL = os.environ["SHOP_URL"]
+
+def test_permits(race):
+    race.permit("true")
+    os.system("true")
+    psycopg.connect(URL).close()
+
+def test_forgets(race):
+    os.system("true")
+"""
+
+
+def test_a_url_is_redirected_as_it_is_set_and_a_permit_ends_with_its_test(
+    postgres_program, tmp_path
+):
+    done = run_pytest(tmp_path, {"test_a.py": LATE_URL})
+
+    assert "1 failed, 1 passed" in done.stdout
+    assert "FAILED test_a.py::test_forgets" in done.stdout
+    assert "call `race.permit('true')` first" in done.stdout
