@@ -46,7 +46,7 @@ def require_writable(path: Path) -> None:
     if path.exists() and not (
         path.stat().st_mode & stat.S_IWUSR and os.access(path, os.W_OK)
     ):
-        raise PermissionError(errno.EACCES, "It is read-only")
+        raise PermissionError(errno.EACCES, "It is read-only. Make it writable first")
 
 
 def _copy_permissions(path: Path, draft: Path) -> None:

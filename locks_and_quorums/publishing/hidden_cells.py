@@ -18,6 +18,7 @@ from .page_uses import PARSER
 
 Json = dict[str, Any]
 ADVICE = "If students need it, use `hide-` in place of `remove-`, which folds it."
+LEFT_OUT = "left_out"
 TASK = re.compile(r"(?m)^\s*%%task\b")
 # Such code has nothing that its output doesn't show, and a notebook must run it.
 SHOWS_THE_COURSE = re.compile(
@@ -26,7 +27,9 @@ SHOWS_THE_COURSE = re.compile(
     | (show|reveal|(mock_)?interview|draw|live)\((["'][\w-]+["'],?\ ?)*\)
     )[ ]*(\n|\Z))+\s*"""
 )
-TAG = re.compile(r"\bremove[-_](cell|input)\b|remove_code_source: *true", re.I)
+NO_CODE = re.compile(r"remove_code_source: *true", re.I)
+TAG = re.compile(rf"\bremove[-_](cell|input)\b|{NO_CODE.pattern}", re.I)
+FRONT_MATTER = re.compile(r"(?s)\ufeff?---\r?\n.*?\n---")
 OPTIONS = re.compile(r"(?s)\s*---\n.*?\n---|(\s*:[^\n]*)*")
 # MyST-NB's settings, for a cell or a notebook, that mean the same as a tag.
 SETTINGS = {
@@ -37,7 +40,8 @@ SETTINGS = {
 
 def shown_notebook(notebook: Json) -> tuple[Json, list[str]]:
     """Return a notebook without its hidden parts, and a name for each of those."""
-    cells, omitted = [], []
+    # A wheel's copy has lost them already, and `lab` names them all the same.
+    cells, omitted = [], [*notebook.get("metadata", {}).get(LEFT_OUT, ())]
     prose = "".join(
         "".join(cell["source"])
         for cell in notebook["cells"]
@@ -60,7 +64,9 @@ def shown_markdown(text: str) -> tuple[str, list[str]]:
     if not TAG.search(text):
         return text, []
     lines = re.findall(r"[^\n]*\n|[^\n]+", text)
-    spans = list(_hidden_spans(PARSER.parse(text), len(lines)))
+    top = FRONT_MATTER.match(text)
+    hides_all = bool(top and NO_CODE.search(top[0]))
+    spans = list(_hidden_spans(PARSER.parse(text), len(lines), hides_all))
     for start, end in reversed(spans):
         del lines[start:end]
     return "".join(lines), [f"the cell at line {start + 1}" for start, _ in spans]
@@ -76,6 +82,7 @@ def shown_file(path: Path) -> tuple[bytes, list[str]]:
         with suppress(ValueError, KeyError, TypeError, AttributeError):  # a build says
             notebook, omitted = shown_notebook(json.loads(content))
             if omitted:
+                notebook.setdefault("metadata", {})[LEFT_OUT] = omitted
                 return json.dumps(notebook, indent=1).encode(), omitted
     return content, []
 
@@ -89,6 +96,8 @@ def _tags(cell: Json, notebook_metadata: Json) -> set[str]:
     metadata = cell.get("metadata", {})
     settings = notebook_metadata.get("mystnb", {}) | metadata.get("mystnb", {})
     tags = {tag.replace("_", "-") for tag in metadata.get("tags") or ()}
+    if str(settings.get("output_stderr")).startswith("remove"):
+        tags.add("remove-stderr")
     return tags | {tag for name, tag in SETTINGS.items() if settings.get(name)}
 
 
@@ -98,8 +107,9 @@ def _shown_cell(cell: Json, notebook_metadata: Json, prose: str) -> Json | None:
         return cell if "remove-cell" not in tags or is_source_note(cell) else None
     # In a chapter, that tag is for the code that draws a figure or a question.
     is_chapter = isinstance(notebook_metadata.get("course"), dict)
+    kinds = {kind for each in cell.get("outputs", ()) for kind in each.get("data", ())}
     draws = SHOWS_THE_COURSE.fullmatch(source) or (
-        is_chapter and not TASK.search(source)
+        is_chapter and kinds - {"text/plain"} and not TASK.search(source)
     )
     hides_code = "remove-cell" in tags or ("remove-input" in tags and not draws)
     # A model answer's verdict has the solution under it.
@@ -121,7 +131,9 @@ def _shows(output: Json, tags: set[str], prose: str) -> bool:
     return bool(glued and re.search(rf"{role}{re.escape(glued)}[`:\s]", prose))
 
 
-def _hidden_spans(tokens: list[Token], last_line: int) -> Iterator[tuple[int, int]]:
+def _hidden_spans(
+    tokens: list[Token], last_line: int, hides_all: bool
+) -> Iterator[tuple[int, int]]:
     """Yield the lines of each hidden code cell, and of a hidden `+++` block."""
     starts = [
         (token, token.map)
@@ -134,5 +146,7 @@ def _hidden_spans(tokens: list[Token], last_line: int) -> Iterator[tuple[int, in
             if re.search("remove[-_]cell", token.content):
                 later = (lines[0] for _, lines in starts[index + 1 :])
                 yield start, next(later, last_line)
-        elif (options := OPTIONS.match(token.content)) and TAG.search(options[0]):
+        elif hides_all or (
+            (options := OPTIONS.match(token.content)) and TAG.search(options[0])
+        ):
             yield start, end

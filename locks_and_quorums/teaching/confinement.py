@@ -26,7 +26,8 @@ SYSTEM_CALLS = """
 read write readv writev pread64 pwrite64 lseek open openat close dup dup2 dup3 fcntl
 stat lstat fstat newfstatat statx access faccessat faccessat2 readlink readlinkat
 getcwd chdir getdents64 mkdir mkdirat rmdir unlink unlinkat rename renameat renameat2
-ftruncate fsync fdatasync pipe pipe2 mmap mprotect munmap mremap madvise brk
+ftruncate fsync fdatasync sendfile copy_file_range
+pipe pipe2 mmap mprotect munmap mremap madvise brk
 futex set_robust_list rseq sched_yield sched_getaffinity exit exit_group
 rt_sigaction rt_sigprocmask rt_sigreturn sigaltstack restart_syscall
 setitimer alarm pause
@@ -76,6 +77,7 @@ def confine(readable: Iterable[str]) -> None:
         calls.add_rule(seccomp.ALLOW, name)
     for name, condition in (
         ("clone", seccomp.Arg(0, seccomp.MASKED_EQ, CLONE_THREAD, CLONE_THREAD)),
+        ("prlimit64", seccomp.Arg(2, seccomp.EQ, 0)),  # which only reads a limit
         ("tgkill", seccomp.Arg(0, seccomp.EQ, os.getpid())),
         # For asyncio's own pair of sockets, which can't be given another address.
         ("socketpair", seccomp.Arg(1, seccomp.MASKED_EQ, 0xF, socket.SOCK_STREAM)),

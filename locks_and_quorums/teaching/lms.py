@@ -37,6 +37,7 @@ def authors_of(filenames: Iterable[str]) -> dict[str, Author]:
 
     Canvas names groups after their set, as in "Project 1". Unlike an assignment's name,
     a group's is the only one with its id, has no other id, and isn't on every file.
+    A file's id of one or two digits is more likely a part's number.
 
     >>> len(authors_of(["lab1_1041_88211_hw.ipynb", "lab2_1042_88212_hw.ipynb"]))
     2
@@ -53,7 +54,8 @@ def authors_of(filenames: Iterable[str]) -> dict[str, Author]:
         or (
             author.name[-1].isdecimal()
             and names[author.name] == ids[author.id] == 1
-            and (len(pairs) > 1 or len(named) == 1)
+            and len(pairs) > 1
+            and len(author.file_id) > 2
         )
     }
 

@@ -48,6 +48,7 @@ def test_settings_of_a_cell_or_a_notebook():
     hiding = {"remove_code_source": True}
 
     assert shown({"mystnb": {"remove_code_outputs": True}}) == {"CODE"}
+    assert shown({}, mystnb={"output_stderr": "remove"}) == {"CODE", "OUT"}
     assert shown({}, mystnb=hiding) == {"OUT", "ERR"}
     assert shown({"mystnb": {"remove_code_source": False}}, mystnb=hiding) == PARTS
 
@@ -56,7 +57,8 @@ def test_code_that_only_shows_the_course_stays():
     hidden = {"tags": ["remove-input"]}
     question = 'from locks_and_quorums.quiz import show\n\nshow("CODE")'
 
-    assert shown(hidden, question) == shown(hidden, course={}) == PARTS
+    assert shown(hidden, question) == PARTS
+    assert shown(hidden, course={}) == {"OUT", "ERR"}  # since it draws nothing
     assert shown(hidden, f"{question}\nanswer = 42") == {"OUT", "ERR"}
     assert shown(hidden, "%%task mine\nCODE", course={}) == set()
 
@@ -90,6 +92,20 @@ def test_a_notebook_in_markdown():
     text, names = shown_markdown("".join(parts))
 
     assert (text, len(names)) == ("".join(parts[::2]), 3)
+
+
+def test_front_matter_hides_every_cell():
+    top = "---\nmystnb:\n  remove_code_source: true\n---\n# Homework\n"
+
+    assert shown_markdown(top + "```{code-cell}\nKEY\n```\n")[0] == top
+
+
+def test_a_copy_still_names_what_it_lacks(tmp_path):
+    path, cell = tmp_path / "a.ipynb", new_code_cell(metadata={"tags": ["remove-cell"]})
+    path.write_text(json.dumps(new_notebook(cells=[cell])))
+    path.write_bytes(copy := shown_file(path)[0])
+
+    assert shown_file(path) == (copy, ["cell 1"])
 
 
 def test_the_courses_own_pages_hide_nothing():

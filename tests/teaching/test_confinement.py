@@ -59,8 +59,8 @@ def test_an_answer_reaches_nothing_outside_its_folder(tmp_path):
         assert other.poll() is None
         other.kill()
     refused = {r["student"] for r in rows if "PermissionError" in r["message"]}
-    assert refused == set(tries) - {"links"}  # which is another error
-    assert {row["status"] for row in rows} == {"failed"}
+    assert refused == set(tries)
+    assert {(row["status"], row["score"]) for row in rows} == {("unchecked", "")}
     assert (marks.read_text(), marks.stat().st_ctime) == ("private", before.st_ctime)
 
 
@@ -69,6 +69,8 @@ def test_an_answer_has_python_and_a_folder_of_its_own(tmp_path):
 import asyncio, decimal, hashlib, sqlite3, tempfile, threading, uuid, zoneinfo
 with tempfile.NamedTemporaryFile() as file, open("notes", "w") as notes:
     notes.write(uuid.uuid4().hex)
+import resource, shutil
+shutil.copyfile('notes', 'copy'), resource.getrlimit(resource.RLIMIT_STACK)
 thread = threading.Thread(target=asyncio.new_event_loop().close)
 thread.start()
 thread.join()"""

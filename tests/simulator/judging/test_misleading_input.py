@@ -226,6 +226,7 @@ def test_a_disagreement_that_can_change_the_verdict_gets_none(rows):
         "2027-01-04 09:00:00,0{}{{GMT}}\tINFO\t[jepsen worker 0] jepsen.util: ",
         "INFO [2027-01-04 09:00:{},000] jepsen worker 0 - jepsen.print ",
         "INFO [09:00:{}] worker 0 - jepsen.util ",
+        "INFO [2027/01/04 09:00:{}] worker 0 - jepsen.util ",
     ],
 )
 def test_a_logs_timestamps_are_compared_too(prefix):
@@ -335,3 +336,16 @@ def test_very_long_numbers_are_compared_and_printed(text, number):
     assert stale.status == "not linearizable"
     assert number[:30] in json.dumps(stale.as_data())
     assert number[:30] in str(stale.violation) + stale.message
+
+
+def test_a_log_without_dates_may_cross_midnight():
+    events = {
+        "23:59:58": "0 :invoke :write 1",
+        "23:59:59": "0 :ok :write 1",
+        "00:00:01": "1 :invoke :read nil",
+        "00:00:02": "1 :ok :read nil",
+    }
+    lines = [f"INFO [{t}] worker 0 - jepsen.util {e}" for t, e in events.items()]
+
+    assert check_history("\n".join(lines)).status == "not linearizable"
+    assert check_history("\n".join(lines[2:] + lines[:2])).status == "bad input"
