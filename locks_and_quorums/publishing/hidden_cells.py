@@ -109,7 +109,9 @@ def _shown_cell(cell: Json, notebook_metadata: Json, prose: str) -> Json | None:
     is_chapter = isinstance(notebook_metadata.get("course"), dict)
     kinds = {kind for each in cell.get("outputs", ()) for kind in each.get("data", ())}
     draws = SHOWS_THE_COURSE.fullmatch(source) or (
-        is_chapter and kinds - {"text/plain"} and not TASK.search(source)
+        is_chapter
+        and kinds - {"text/plain", "text/markdown"}
+        and not TASK.search(source)
     )
     hides_code = "remove-cell" in tags or ("remove-input" in tags and not draws)
     # A model answer's verdict has the solution under it.

@@ -32,10 +32,11 @@ UNDIVIDED = (
 )
 BYPASSED = (
     "A caller used `{}` as a superuser, its owner or another role that bypasses its "
-    "row-level security. Create your app's role after the tables (`CREATE ROLE app "
-    "LOGIN`, and its grants), and have it log in under that name, with the same "
-    "password. If your app bypasses the policies in production too, disable row-level "
-    "security on that table for these tests."
+    "row-level security. Create your app's role (`CREATE ROLE app LOGIN`, and its "
+    "grants) on the connection that creates the tables, so that it doesn't own them, "
+    "and have it log in under that name, with the same password. If your app bypasses "
+    "the policies in production too, turn off that table's row-level security for "
+    "these tests."
 )
 
 

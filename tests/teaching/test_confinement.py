@@ -48,6 +48,7 @@ def test_an_answer_reaches_nothing_outside_its_folder(tmp_path):
             "udp": f"socket.socket(type=2).sendto(b'1', {udp.getsockname()})",
             "unix": f"socket.socket(socket.AF_UNIX).connect({address!r})",
             "kills": f"os.kill({other.pid}, 9)",
+            "sqlite": f"import sqlite3; sqlite3.connect({str(marks)!r})",
             "forks": "os.fork()",
         }
         for name, code in tries.items():
@@ -58,10 +59,17 @@ def test_an_answer_reaches_nothing_outside_its_folder(tmp_path):
 
         assert other.poll() is None
         other.kill()
-    refused = {r["student"] for r in rows if "PermissionError" in r["message"]}
+    refused = {r["student"] for r in rows if "doesn't allow" in r["message"]}
     assert refused == set(tries)
     assert {(row["status"], row["score"]) for row in rows} == {("unchecked", "")}
     assert (marks.read_text(), marks.stat().st_ctime) == ("private", before.st_ctime)
+
+
+def test_an_answers_own_permission_error_fails(tmp_path):
+    answer = f"{RIGHT}\nraise PermissionError('stale token')"
+    write(tmp_path, {"ann/a.ipynb": notebook(answer)})
+
+    assert grade(tmp_path)[0]["status"] == "failed"
 
 
 def test_an_answer_has_python_and_a_folder_of_its_own(tmp_path):

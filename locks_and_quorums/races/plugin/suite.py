@@ -1,6 +1,7 @@
 """One test process's servers, and what begins and ends with each race test."""
 
 import os
+import re
 from collections.abc import Iterator, Mapping
 from contextlib import ExitStack, contextmanager, suppress
 from typing import Any
@@ -11,6 +12,7 @@ from locks_and_quorums.servers.binaries import MissingServer
 
 from ..guard import refuse
 from ..options import Invariant
+from ..ports import HOST
 from ..race import Race
 from ..result import Result
 from ..workers import Function
@@ -46,9 +48,18 @@ class Addresses:
 
 
 class RememberingRace(Race):
-    """Keeps its latest result for pytest's report."""
+    """Keeps its latest result for pytest's report, and follows the app's Redis."""
 
     last_result: Result | None = None
+
+    @property
+    def redis_url(self) -> str:
+        """Return the Redis that stands in for `REDIS_URL`, or else for the first."""
+        servers, usual = self._servers(), os.environ.get("REDIS_URL", "")
+        for proxy in servers.redis_proxies:
+            if re.search(rf"@{HOST}:{proxy.port}\b", usual):
+                return servers.redis_url(proxy.name)
+        return super().redis_url
 
     def check(
         self, callers: Mapping[str, Function], invariant: Invariant, **options: Any

@@ -383,11 +383,13 @@ import os, psycopg, pytest
 
 os.environ.setdefault("SHOP_URL", "postgresql://db.invalid/shop")  # as dotenv does
 URL = os.environ["SHOP_URL"]
+os.environ.update(BROKER="redis://a.invalid", REDIS_URL="redis://b.invalid")
 
 def test_permits(race):
     race.permit("true")
     os.system("true")
     psycopg.connect(URL).close()
+    assert race.redis_url == os.environ["REDIS_URL"] != os.environ["BROKER"]
 
 def test_forgets(race):
     os.system("true")
