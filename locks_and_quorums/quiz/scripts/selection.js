@@ -23,14 +23,18 @@ function withStorage(action) {
 
 /** @type {(storage: Storage) => Selections | null} */
 function readSelections(storage) {
-  const [navigation] = /** @type {PerformanceNavigationTiming[]} */ (performance.getEntriesByType("navigation"));
+  const [navigation] = /** @type {PerformanceNavigationTiming[]} */ (
+    performance.getEntriesByType("navigation")
+  );
   if (navigation.type !== "reload") storage.removeItem(KEY);
   return JSON.parse(storage.getItem(KEY) ?? "null");
 }
 
 // Each of a notebook's outputs has its own copy of this module.
+/** @type {{courseSelections?: Selections}} */
+const shared = /** @type {any} */ (globalThis);
 /** @type {Selections} */
-const selections = (/** @type {any} */ (globalThis).courseSelections ??= withStorage(readSelections) ?? {});
+const selections = (shared.courseSelections ??= withStorage(readSelections) ?? {});
 
 /**
  * Restores and keeps the fields of a form, which `name` identifies. Returns a function that
@@ -55,6 +59,8 @@ export function keepSelection(form, name) {
     Object.assign(field, isChoice(field) ? { checked: value } : { value });
     field.dispatchEvent(new Event("input", { bubbles: true }));
   }
-  form.addEventListener("input", () => keep(Object.fromEntries(fields.map((field) => [fieldName(field), valueOf(field)]))));
+  form.addEventListener("input", () =>
+    keep(Object.fromEntries(fields.map((field) => [fieldName(field), valueOf(field)]))),
+  );
   return () => keep(undefined);
 }
