@@ -84,7 +84,8 @@ class Suite:
         cleanup = ExitStack()
         self.close = cleanup.close
         config.add_cleanup(self.close)
-        self.race = cleanup.enter_context(RememberingRace(progress=False))
+        with _needing_servers():
+            self.race = cleanup.enter_context(RememberingRace(progress=False))
         self._servers = servers = self.race._servers()
         servers.hides_redis_settings = False  # the app needs REDIS_URL, once redirected
         before = dict(os.environ)  # starting PostgreSQL sets its variables aside
