@@ -75,6 +75,8 @@ class Design:
     latency_ms: Mapping[str, float] = field(default_factory=dict)
     available: Mapping[str, Collection[str]] = field(default_factory=dict)
     setting: str = ""  # what an exercise's reader must know to follow a counterexample
+    # For an exercise: by handler, the stores whose network errors it can't pass on.
+    must_catch: Mapping[str, Collection[str]] = field(default_factory=dict)
 
     def __post_init__(self) -> None:
         stores, scripts = self.named_stores(), self.scripts()

@@ -4,17 +4,16 @@ from collections.abc import Callable
 from dataclasses import replace
 from functools import partial
 from itertools import chain
-from math import ceil
 
 from locks_and_quorums.figures.live import Replay
 from locks_and_quorums.figures.seconds import Seconds
 from locks_and_quorums.grading.answer import Answer, AnswerError
 from locks_and_quorums.grading.clock import CLOCK
 from locks_and_quorums.grading.task import Judged, Task
-from locks_and_quorums.progress_line import PROGRESS
 
 from .live import SIMULATION, Defenses
 from .protocol import SECOND, Deadline, Policy, RetryBudget, Site
+from .uptime import HOURS, Uptime
 
 NAME = "survive-the-stall"
 LOSE_EVERY = 50
@@ -38,11 +37,6 @@ RUNS = [
     (10, 12, (20,)),
 ]
 BUSIEST, LONGEST_STALL = RUNS[0][0], RUNS[0][2][0]
-HOUR, MAX_HOURS = 3_600, 4
-PROBES = 5, 10  # healthy minutes
-STORM = 40_000  # saved retries, which keep the site down for well over two minutes
-MAX_GROWTH = 100  # retries; at a slower rate, even MAX_HOURS would save too few
-MAX_SHARE = 2 / 3  # of the solution's budget, beyond which the long run is given up
 HOOKS = "should_send", "on_result", "admit", "should_execute"
 READY_MADE = (
     RetryBudget.should_send,
@@ -141,70 +135,28 @@ def check_stall(site: Site, load: int, length: int) -> Judged | Recovery:
     )
 
 
-def retries_in_stall(site: Site, begin: int) -> int:
-    """Count the retries since a stall began, at the highest load."""
-    return sum(max(0, second.attempts - BUSIEST) for second in site.history[begin:])
-
-
-def stall_after(minutes: int, answer: Answer) -> tuple[Judged | Recovery, int] | None:
-    """Return how a late stall ends and its retries, or None if the code is too slow."""
-    site = Site(lose_every=LOSE_EVERY, query_ticks=QUERY_TICKS)
-    with CLOCK.following(lambda: EPOCH + site.now / SECOND):
+def check_long_uptime(answer: Answer) -> Judged | None:
+    """Fail a policy that can't survive a stall after some healthy hours."""
+    site = Site(lose_every=LOSE_EVERY, log=[], query_ticks=QUERY_TICKS)
+    uptime = Uptime()
+    with CLOCK.following(lambda: EPOCH + uptime.now() + site.now / SECOND):
         site.policy = new_policy(answer)
-        for minute in range(minutes):
-            if answer.runtime.budget.share_spent > MAX_SHARE:
-                return None
-            if minute % 10 == 0 and minutes not in PROBES:
-                PROGRESS.get()(f"healthy minute {minute + 1} of {minutes}")
-            site.run(BUSIEST, 60)
-        site.log = [[]] * site.now  # only the stall is replayed
+        uptime.feed(site.policy, BUSIEST, answer.runtime.budget)
+        if failure := check_normal_operation(site, BUSIEST, RUNS[0][1]):
+            text = f"The site has been up for {HOURS} hours. {failure.text}"
+            return replace(failure, text=text)
+        begin = len(site.history)
         result = check_stall(site, BUSIEST, LONGEST_STALL)
-    return result, retries_in_stall(site, minutes * 60)
-
-
-def levels_off(answer: Answer) -> bool:
-    """Say whether retries stop growing, as with a large cap or a sliding window."""
-    counts = []
-    for minutes in PROBES:
-        probe = stall_after(minutes, answer)
-        if not probe or isinstance(probe[0], Judged):
-            return False
-        counts.append(probe[1])
-    return counts[-1] - counts[0] <= MAX_GROWTH
-
-
-def check_long_uptime(answer: Answer, retries: dict[int, int]) -> Judged | str:
-    """Stall after some healthy hours, if retries keep growing with the uptime.
-
-    Return a failing verdict, or what to add to a pass. Hours take seconds to simulate,
-    so other solutions are spared this run.
-    """
-    (short, few), (long, many) = sorted(retries.items())
-    if many - few <= MAX_GROWTH or levels_off(answer):
-        return ""
-    saved_per_hour = HOUR * (many - few) / (long - short)
-    hours = min(MAX_HOURS, ceil(STORM / saved_per_hour))
-    if not (long_run := stall_after(hours * 60, answer)):
-        return (  # it may be right
-            f" The same stall caused {few:,} retries after {short} healthy seconds, "
-            f"and {many:,} after {long}. Your code is too slow to try it after hours. "
-            f"{CHECK_THE_CAP}"
-        )
-    result, count = long_run
-    growth = (
-        f"After {hours} healthy hour{'s' * (hours > 1)}, a stall caused {count:,} "
-        f"retries, against {few:,} after {short} healthy seconds"
-    )
-    if isinstance(result, Judged):
-        return replace(result, text=f"{growth}. {result.text} {CHECK_THE_CAP}")
-    return f" {growth}, but the site recovered from that too."
+    if not isinstance(result, Judged):
+        return None
+    retries = sum(max(0, each.attempts - BUSIEST) for each in site.history[begin:])
+    text = f"After {HOURS} healthy hours, a stall caused {retries:,} retries."
+    return replace(result, text=f"{text} {result.text} {CHECK_THE_CAP}")
 
 
 def check_runs(answer: Answer) -> Judged:
     """Report the first failure, or else replay the slowest recovery."""
     recoveries, late = [], 0
-    retries: dict[int, int] = {}  # by the healthy seconds before the stall
-    refused: set[int | str] = set()
     for load, before, stalls in RUNS:
         site = Site(lose_every=LOSE_EVERY, log=[], query_ticks=QUERY_TICKS)
 
@@ -220,20 +172,17 @@ def check_runs(answer: Answer) -> Judged:
                 if isinstance(result, Judged):
                     return result
                 recoveries.append(result)
-                if (load, length) == (BUSIEST, LONGEST_STALL):
-                    retries[before] = retries_in_stall(site, before)
-                    refused |= refused_attempts(site, before, len(site.history))
         late += sum(second.late for second in site.history)
-    # Without a budget, retries vary too, but only by chance.
-    uptime = check_long_uptime(answer, retries) if refused else ""
-    if isinstance(uptime, Judged):
-        return uptime
+    if failure := check_long_uptime(answer):
+        return failure
     seconds, figure = max(recoveries, key=lambda recovery: recovery[0])
     note = f" {BACKLOG}" if late > LARGE_BACKLOG else ""
     return Judged(
         True,
-        f"The site recovered from all {len(recoveries)} stalls. The replay shows the "
-        f"slowest recovery, which took {seconds or 'less than 1'} s.{note}{uptime}",
+        f"The site recovered from all {len(recoveries)} stalls, and from one after "
+        f"{HOURS} healthy hours. The replay shows the slowest of the "
+        f"{len(recoveries)}, "
+        f"which took {seconds or 'less than 1'} s.{note}",
         figure(),
     )
 

@@ -302,6 +302,18 @@ def scenarios(bid: Handler, close: Handler) -> list[Design]:
         build(Bidders=[ann, ann._replace(key="i"), bob, ann, higher._replace(key="j")]),
         build(Ann=[low, low, ann], faults=("expiry",)),
         build(Ann=[ann, higher, higher._replace(key="j"), ann], faults=("expiry",)),
+        build(
+            Callers=[
+                ann,
+                low._replace(key="j"),
+                end,
+                ann,
+                higher,
+                low._replace(key="j"),
+            ],
+            faults=("expiry",),
+            setting="After a call of `close`, Ann repeats two bids and reuses a key.",
+        ),
         build(Phone=[ann], Laptop=[higher]),
         build(Ann=[ann], Bob=[bob._replace(key="k")]),
         build(Auction(), Auction(1), Ann=[ann, higher._replace(auction=1)]),

@@ -60,6 +60,16 @@ class Audit:
                         yield f"`close` returned {brief(reply)} before the end."
                     over = True
 
+    def early_rejections(self, w: World) -> Iterator[str]:
+        """Name the bids that beat the price, and were turned away before the end."""
+        for name, amount, reply in self._replies(w):
+            for row in w.db["auctions"] if amount and reply is False else ():
+                if amount > row["price"] and w.db.now < row["ends_at"]:
+                    yield (
+                        f"{name}'s bid of {amount} got False, although it was in time "
+                        "and beat the price."
+                    )
+
     def wrong_bids(self, w: World) -> Iterator[str]:
         """Name the bids that got the wrong reply, once all of them have one."""
         bids = [(n, a, reply) for n, a, reply in self._replies(w) if a is not CLOSE]
@@ -74,8 +84,6 @@ class Audit:
                 yield f"{told}, although the auction had ended."
             elif reply and (leaders[amount] != name or amount < OPENING_PRICE):
                 yield f"{told}, although it didn't beat the price."
-            elif amount > best and self.ends_at == FUTURE and not self.may_end:
-                yield f"{told}, although it was in time and beat the price."
         for row in w.db["auctions"]:
             if (row["leader"], row["price"]) != (leaders[best], best):
                 yield (
@@ -118,6 +126,9 @@ def scenarios(bid: Handler, close: Handler) -> list[Design]:
                     unless(audit.wrong_closings)
                 ),
                 "the end stays where it is": unless(audit.moved_ends),
+                "`bid` accepts a bid that's in time and beats the price": unless(
+                    audit.early_rejections
+                ),
             },
             eventually={
                 "`bid` accepts exactly the bids that are in time and beat the price": (

@@ -138,6 +138,7 @@ def chat(send: Handler, watched: int | None, **scripts: list[Message]) -> Design
         },
         eventually=eventually,
         latency_ms={"send": SEND_MS},
+        must_catch={"send": ["redis"]},
         setting=" ".join(
             f'{each.sender} sends "{each.body}" to room {each.room} with the key '
             f"`{each.key}`."
@@ -155,12 +156,17 @@ def scenarios(send: Handler) -> list[Design]:
     repeats = chat(send, 12, Ann=[ok, ok._replace(key="m5")])
     independent = {"a send never waits for another room": unless(waiting)}
     dinner = lunch._replace(body="Dinner?")
+    # These don't survive being split or shortened.
+    odd = [
+        Message(7, "Ann", "ios:m9|1", f"Lunch at 12:30, 1|2 or {n}?") for n in (3, 4)
+    ]
     empty = lunch._replace(body="")
     burst = [Message(7, "Bob", f"b{n}", str(n)) for n in (1, 2, 3)]
     faultless = [
         chat(send, None, Ann=[lunch, lunch._replace(room=12)]),
         chat(send, None, Ann=[ok], Bob=[ok._replace(sender="Bob")]),
         chat(send, None, Ann=[lunch, dinner, lunch]),
+        chat(send, None, Ann=[*odd, odd[0], odd[0]._replace(key="ios:m9|2")]),
         chat(send, None, Phone=[lunch], Laptop=[dinner]),
         chat(send, None, Ann=[empty, lunch, empty]),
         # Ann can lose the race for a number three times in a row.

@@ -1,10 +1,11 @@
 """The news feed's stores, and the scenarios in which its handlers are checked."""
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from dataclasses import replace
 from typing import Any
 
 from locks_and_quorums.designs import Design, Postgres, Queue, Redis, World, request
+from locks_and_quorums.designs.design import Conditions, Request
 from locks_and_quorums.designs.facts import Explained, brief, explained, listed, unless
 from locks_and_quorums.designs.store import Handler
 from locks_and_quorums.grading.task import Judged
@@ -26,7 +27,12 @@ KEYS_PER_POST = 2
 FAULTS = "crash", "duplicate", "expiry"
 PAGE = 20
 MANY = range(1, 26)  # more than a page of posts
-LONG_RUN = f"publishes posts 1 to {MANY[-1]}, one at a time."
+IN_TURN = "one at a time."
+LONG_RUN = f"publishes posts 1 to {MANY[-1]}, {IN_TURN}"
+# A search for these faults in a run this long would have too many states.
+RETRIED = [*sorted([*MANY, *MANY]), *MANY[:5]]
+RETRIES = "Each request is retried, and slow attempts at posts 1 to 5 arrive last."
+GONE = "no feed shows a post once `delete` has returned"
 
 CELEBRITIES: dict[str, Any] = {
     "followers:nasa": {"Ann", "Bob", "Cal"},
@@ -37,6 +43,7 @@ CELEBRITIES: dict[str, Any] = {
     "feed:Bob": ["98", "101"],  # workers deliver in any order
     "feed:Cal": ["100"],  # fanned out just before its author became a celebrity
     "feed:Dee": ["97"],
+    "feed:nasa": ["96"],  # a celebrity reads other people's posts too
 }
 
 
@@ -70,7 +77,7 @@ def _shows_a_page(*clients: str) -> dict[str, Explained]:
 
 def without_long_run(judged: Judged) -> Judged:
     """Leave out the steps of a failure that is mostly one `publish` after another."""
-    is_long = judged.text.endswith(LONG_RUN)
+    is_long = IN_TURN in judged.text
     return replace(judged, figure=None, steps=()) if is_long else judged
 
 
@@ -99,7 +106,6 @@ def feeds(
     ann, bob, cal = (request(feed, name) for name in ("Ann", "Bob", "Cal"))
     own = "authors see their own posts at once, newest first"
     delivered = "a follower sees each post after fan-out, once and newest first"
-    gone = "no feed shows a post once `delete` has returned"
     posting = Design(
         stores,
         {
@@ -124,7 +130,7 @@ def feeds(
             "Bob": bob.after("Ann"),
         },
         faults=FAULTS,
-        always={gone: _shows(("Ann", 2, []), ("Bob", 0, []))},
+        always={GONE: _shows(("Ann", 2, []), ("Bob", 0, []))},
         eventually=_stores_live(),
         setting="Ann publishes post 57, and then deletes it. Bob follows her.",
         latency_ms=budgets | {"delete": WRITE_MS},
@@ -140,6 +146,15 @@ def feeds(
         always={delivered: _shows(("Bob", 0, [100, 99]))},
         eventually=_stores_live((100, "Ann"), (99, "Cal")),
         setting="Ann publishes post 100 while Cal publishes 99. Bob follows both.",
+    )
+    overtaken = replace(
+        two_authors,
+        clients={
+            "Ann": [request(publish, "Ann", 99), request(publish, "Ann", 100)],
+            "Bob": bob.after("Ann", "jobs"),
+        },
+        eventually=_stores_live((99, "Ann"), (100, "Ann")),
+        setting="Ann publishes posts 99 and 100, and Bob follows her.",
     )
     in_turn = [request(publish, "Cal", post).after("jobs") for post in range(6, 12)]
     in_turn += [request(delete, "Cal", post).after("jobs") for post in (8, 11)]
@@ -183,27 +198,56 @@ def feeds(
         "follows both, and Ann follows Cal.",
     )
     later = {"Ann's app": request(publish, "Ann", 7).after("Cal", "jobs")}
-    more_than_a_page = Design(
-        stores,
-        {
-            "Ann's app": [request(publish, "Ann", n).after("jobs") for n in MANY],
-            "Bob": bob.after("Ann's app", "jobs"),
-            "Ann": ann.after("Bob"),
-        },
-        max_faults=0,
-        eventually=_shows_a_page("Bob", "Ann"),
-        setting=f"Bob follows Ann, who {LONG_RUN}",
-    )
     return [
         posting,
         deleting,
         two_authors,
+        overtaken,
         several,
         mixed,
         replace(mixed, clients={**mixed.clients, **later}, faults=FAULTS, max_faults=1),
         replace(two_authors, faults=FAULTS, max_faults=1),
         replace(posting, max_faults=2),
-        more_than_a_page,
+        *_long_feeds(stores, publish, delete, feed),
+    ]
+
+
+def _long_feeds(
+    stores: dict[str, Any], publish: Handler, delete: Handler, feed: Handler
+) -> list[Design]:
+    """Return more than a page of posts, then with retries, and then all deleted."""
+
+    def run(script: list[Request], wanted: Conditions, setting: str = "") -> Design:
+        return Design(
+            stores,
+            {
+                "Apps": [each.after("jobs") for each in script],
+                "Bob": request(feed, "Bob").after("Apps", "jobs"),
+                "Ann": request(feed, "Ann").after("Bob"),
+            },
+            max_faults=0,
+            eventually=wanted,
+            setting=f"Bob follows Ann, who {LONG_RUN} {setting}".strip(),
+        )
+
+    once = [request(publish, "Ann", post) for post in MANY]
+    page = _shows_a_page("Bob", "Ann")
+    # Cal doesn't follow Ann, so her posts never push his out of his own feed.
+    first = request(publish, "Cal", 1), request(delete, "Cal", 1)
+    deletions = [request(delete, "Ann", post) for post in MANY[:0:-1]]
+    cleared = run(
+        [*first, *once[1:], *deletions],
+        {GONE: _shows(("Bob", 0, []), ("Ann", 0, []), ("Cal", 0, []))},
+    )
+    return [
+        run(once, page),
+        run([request(publish, "Ann", post) for post in RETRIED], page, RETRIES),
+        replace(
+            cleared,
+            clients={**cleared.clients, "Cal": request(feed, "Cal").after("Ann")},
+            setting=f"Cal publishes and deletes post 1. Then Ann publishes posts 2 to "
+            f"{MANY[-1]} and deletes them all, {IN_TURN}",
+        ),
     ]
 
 
@@ -312,13 +356,20 @@ def _long_celebrity_feeds(publish: Handler, feed: Handler) -> list[Design]:
         eventually=_shows_a_page("Ann"),
         setting=f"Ann's timeline has {len(MANY)} posts, which arrived out of order.",
     )
-    long_list = replace(
-        long_timeline,
-        stores={"redis": Redis(CELEBRITIES)},
-        clients={
-            "nasa": [request(publish, "nasa", post) for post in MANY],
-            "Ann": ann.after("nasa"),
-        },
-        setting=f"Ann follows nasa, which {LONG_RUN}",
+
+    def long_list(posts: Iterable[int], setting: str = "") -> Design:
+        return replace(
+            long_timeline,
+            stores={"redis": Redis(CELEBRITIES)},
+            clients={
+                "nasa": [request(publish, "nasa", post) for post in posts],
+                "Ann": ann.after("nasa"),
+            },
+            setting=f"Ann follows nasa, which {LONG_RUN} {setting}".strip(),
+        )
+
+    reclassified = replace(
+        long_list(MANY, f"Her timeline has post {MANY[-1]} too."),
+        stores={"redis": Redis(CELEBRITIES | {"feed:Ann": [str(MANY[-1])]})},
     )
-    return [long_timeline, long_list]
+    return [long_timeline, long_list(MANY), reclassified, long_list(RETRIED, RETRIES)]

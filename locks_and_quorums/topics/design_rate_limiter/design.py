@@ -1,11 +1,10 @@
 """The scenarios and requirements of the rate limiter exercises."""
 
 from collections.abc import Iterator, Sequence
-from inspect import signature
+from itertools import accumulate
 from typing import Any
 
 from locks_and_quorums.designs import Design, Postgres, Redis, World, request
-from locks_and_quorums.designs.errors import Rejected
 from locks_and_quorums.designs.facts import (
     brief,
     explained,
@@ -13,38 +12,14 @@ from locks_and_quorums.designs.facts import (
     never_expiring,
     unless,
 )
-from locks_and_quorums.designs.redis_commands import Commands
-from locks_and_quorums.designs.store import Handler, Op, Outcome
-from locks_and_quorums.designs.values import thaw
+from locks_and_quorums.designs.store import Handler
+from locks_and_quorums.grading.redis_clock import ClockedRedis, wait
 
 WINDOW_MS = 60_000
 API_BUDGET_MS, LOGIN_BUDGET_MS = 3, 20
 BYSTANDERS = {"db": "INSERT INTO logins VALUES ('login-77', 5)"}
-# The arguments that set a time to live, and the milliseconds in each one's unit.
-LIFETIMES = {
-    "set": {"ex": 1000, "px": 1},
-    "setex": {"time": 1000},
-    "expire": {"time": 1000},
-    "pexpire": {"time": 1},
-}
-
-
-class Counters(Redis):
-    """Rejects a time to live shorter than a window, as the model has no clock."""
-
-    def apply(self, state: Any, connection: int, op: Op) -> list[Outcome]:
-        """Run a command or a MULTI block, and check its times to live."""
-        outcomes = super().apply(state, connection, op)
-        single = [(op.method, thaw(op.args), thaw(op.options))]
-        for name, args, options in thaw(op.args) if op.method == "execute" else single:
-            for argument, unit in LIFETIMES.get(name, {}).items():
-                bound = signature(getattr(Commands, name)).bind(None, *args, **options)
-                if 0 < (bound.arguments.get(argument) or 0) * unit < WINDOW_MS:
-                    raise Rejected(
-                        "this counter could expire before its window ends. Keep it "
-                        "for at least 60 seconds."
-                    )
-        return outcomes
+# A key that's named after the window's number modulo one of these is used again.
+WINDOWS_APART = 2, 3, 4, 5, 10, 60, 1_440
 
 
 def _replies(w: World) -> list[Any]:
@@ -59,10 +34,26 @@ def _tally(w: World) -> str:
     return f"The limiter allowed {_allowed(w)} of {len(_replies(w))} requests."
 
 
+def _short_lived(w: World) -> Iterator[str]:
+    for key, ttl_ms in w.redis.ttl_ms.items():
+        if ttl_ms < WINDOW_MS:
+            yield (
+                f"The key `{key}` has a TTL of {ttl_ms / 1000:g} seconds, so it could "
+                "expire before its window ends."
+            )
+
+
 def _api(clients: dict[str, Any], setting: str, **options: Any) -> Design:
-    expires = {"every counter expires": unless(lambda w: never_expiring(w.redis))}
-    stores = {"redis": Counters()}
-    return Design(stores, clients, eventually=expires, setting=setting, **options)
+    lasts = {"a counter is kept for at least 60 seconds": unless(_short_lived)}
+    options["always"] = options.get("always", {}) | lasts
+    return Design(
+        {"redis": Redis()},
+        clients,
+        eventually={"every counter expires": unless(lambda w: never_expiring(w.redis))},
+        setting=setting,
+        must_catch={"allow": ["redis"]},
+        **options,
+    )
 
 
 def _answers(*others: Any) -> dict[str, Any]:
@@ -146,6 +137,31 @@ def api_requests(allow: Handler) -> Iterator[Design]:
         },
     )
     yield _several_counters(allow)
+    yield _later_windows(allow)
+
+
+def _later_windows(allow: Handler) -> Design:
+    """Return requests at the end of a window, each followed by one in a later one."""
+    windows = list(accumulate(WINDOWS_APART, initial=7))
+    script = [request(allow, "acme", windows[0], 1)]
+    for apart, window in zip(WINDOWS_APART, windows[1:], strict=True):
+        seconds = (apart - 1) * WINDOW_MS // 1000
+        script += [request(wait, seconds), request(allow, "acme", window, 1)]
+
+    def refused(w: World) -> Iterator[str]:
+        for window, reply in zip(windows, w.replies["Ann"][::2], strict=False):
+            if reply is not True:
+                yield f"Ann got {brief(reply)} for her only request in window {window}."
+
+    return Design(
+        {"redis": ClockedRedis()},
+        {"Ann": script},
+        faults=(),
+        always={"each key gets its limit in each window": unless(refused)},
+        eventually={"every counter expires": unless(lambda w: never_expiring(w.redis))},
+        setting="Ann's limit is 1. She sends a request at the end of one window, and "
+        "the next at the start of a later one.",
+    )
 
 
 def _several_counters(allow: Handler) -> Design:
@@ -176,7 +192,8 @@ def _logins(left: dict[str, int], clients: dict[str, Any], **options: Any) -> De
     schema = "CREATE TABLE logins (id text PRIMARY KEY, guesses int NOT NULL);"
     schema += "".join(f"INSERT INTO logins VALUES {row!r};" for row in left.items())
     redis = Redis({f"guesses:{id}": n for id, n in left.items()}, replica=True)
-    return Design({"redis": redis, "db": Postgres(schema)}, clients, **options)
+    stores = {"redis": redis, "db": Postgres(schema)}
+    return Design(stores, clients, must_catch={"may_guess": [*stores]}, **options)
 
 
 def last_guess(may_guess: Handler, faults: Sequence[str], **options: Any) -> Design:
@@ -220,6 +237,16 @@ def guesses(may_guess: Handler) -> Iterator[Design]:
         },
         setting="Ann and Bob try four codes for login-9, which has 3 guesses left. "
         "Then Bob tries one for login-10, which has 1.",
+    )
+    # Ann can lose the race for a guess nine times in a row.
+    yield _logins(
+        {"login-9": 10},
+        {"Ann": first, "Bob": [first] * 9},
+        faults=(),
+        progress={
+            "every guess is allowed": explained(lambda w: _allowed(w) == 10, got)
+        },
+        setting="login-9 has 10 guesses left. Ann tries one code while Bob tries nine.",
     )
     # A fallback to Redis is wrong only if it fails over and `db` is down too.
     faults = ["failover", "expiry", "crash", "timeout", "unreachable"]

@@ -161,6 +161,14 @@ class Audit:
                 if statuses(w).get(number) == "accepted":
                     yield f"The trip of offer {number} ended, but it's accepted again."
 
+    def early_rejections(self, w: World) -> Iterator[str]:
+        """Name a driver's only offer, if she is turned away before its deadline."""
+        for each, reply in self._replies(w):
+            if reply == "rejected" and [*self.offers] == [each.offer]:
+                shard = w.rides[each.offer % 2]
+                if any(shard.now < row["expires_at"] for row in shard["offers"]):
+                    yield f"{each.driver} got 'rejected' before the offer was overdue."
+
     def missed_matches(self, w: World) -> str:
         """Say what became of the offers, if too few were accepted."""
         now = statuses(w)
@@ -209,6 +217,9 @@ def matching(
             "`accept` returns 'accepted' or 'rejected', and the offer's status agrees "
             "from then on": unless(audit.false_replies),
             "a completed trip stays completed": unless(audit.reopened_trips),
+            "an open offer can be accepted until its deadline": unless(
+                audit.early_rejections
+            ),
         },
         eventually={
             "a driver who is free can accept an open offer": unless(

@@ -2,14 +2,13 @@
 
 from collections.abc import Iterator
 from dataclasses import dataclass
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
-from locks_and_quorums.designs import Design, Postgres, Redis, World, request
+from locks_and_quorums.designs import Design, Postgres, World, request
 from locks_and_quorums.designs.design import Request
 from locks_and_quorums.designs.facts import brief, listed, unless
-from locks_and_quorums.designs.redis_store import State
-from locks_and_quorums.designs.store import Handler, Op, Outcome
-from locks_and_quorums.designs.values import freeze, thaw
+from locks_and_quorums.designs.store import Handler
+from locks_and_quorums.grading.redis_clock import ClockedRedis, wait
 
 SCHEMA = """
 CREATE TABLE drivers (
@@ -25,28 +24,6 @@ BYSTANDERS = {
     "db": """INSERT INTO drivers VALUES ('Cal', 50), ('Dee', NULL);
     INSERT INTO rides VALUES (50, 'Cal'), (51, NULL);"""
 }
-TIME_PASSES = "time passes, and every key with a TTL expires"
-
-
-async def wait(redis: Any) -> None:
-    """Let every time to live run out."""
-    await redis.exists(TIME_PASSES)
-
-
-class Locks(Redis):
-    """Expires keys at a `wait`. The `expiry` fault may expire them, but never must."""
-
-    def apply(self, state: State, connection: int, op: Op) -> list[Outcome]:
-        """Expire the keys, or run a command."""
-        if TIME_PASSES not in thaw(op.args):
-            return super().apply(state, connection, op)
-        while expiry := next(self.changes(state), None):
-            state = expiry.outcome.state
-        return [Outcome(state, freeze(0))]
-
-    def describe(self, op: Op) -> str:
-        """Return a call as it appears in a counterexample."""
-        return TIME_PASSES if TIME_PASSES in thaw(op.args) else super().describe(op)
 
 
 class Assign(NamedTuple):
@@ -132,7 +109,7 @@ def scenarios(assign: Handler, migration: str = "") -> list[Design]:
         return Design(
             stores={
                 "db": Postgres(SCHEMA + ROWS + migration),
-                "redis": Locks() if later else Redis(),
+                "redis": ClockedRedis(),
             },
             clients=clients,
             faults=faults,

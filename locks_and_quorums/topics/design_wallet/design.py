@@ -229,7 +229,9 @@ def _top_ups(
 def top_ups(top_up: Handler, on_result: Handler) -> list[Design]:
     """Return one top-up with faults, and then pairs of them."""
     once = _top_ups(top_up, on_result, 2, {"u1": ("Ann", 50)})
-    twice = _top_ups(top_up, on_result, 0, {"u2": ("Bob", 25), "u3": ("Bob", 25)})
+    # These keys don't survive being split.
+    bobs = dict.fromkeys(["bob:pay_1|2-a", "bob:pay_1|2-b"], ("Bob", 25))
+    twice = _top_ups(top_up, on_result, 0, bobs)
     both = _top_ups(top_up, on_result, 0, {"u4": ("Ann", 50), "u5": ("Bob", 25)})
     again = _top_ups(top_up, on_result, 2, {"u6": ("Ann", 50), "u7": ("Ann", 50)})
     devices = dict(zip(("Phone", "Laptop"), again.scripts()["Ann"], strict=True))

@@ -22,7 +22,7 @@ BYSTANDERS = {
     for account in (62, 63)
 }
 STATUSES = "accepted", "declined", "mismatch"
-ODD_KEY = "ios:3f2b8c1e-7a4d-4e9b-b6f0-5c1d2e8a9b7c/pay_1|v2.0, #a"
+ODD_KEY = f"ios:{'3f2b8c1e-7a4d-4e9b-b6f0-5c1d2e8a9b7c/' * 3}pay_1|v2.0, retry #a"
 
 
 @dataclass(frozen=True)

@@ -171,12 +171,13 @@ def keeps_waiting(rule):
     for clock, members in product(CLOCKS, SIZES):
         names = [f"n{number}" for number in range(2, members + 1)]
         old = [Reply(name, True, clock[ASKED], clock[EARLY]) for name in names]
+        overtaken = [each._replace(received_at=clock[LATE] + 1) for each in old]
         for size in (n for n in range(members) if has_majority(names[:n], members)):
             for some in combinations(names, size):
                 anew = [
                     Reply(name, True, clock[ASKED_ANEW], clock[LATE]) for name in some
                 ]
-                for replies in (anew, old + anew):
+                for replies in (anew, old + anew, anew + overtaken):
                     if not rule.allows(clock[BEGAN], replies, members):
                         return (
                             f"in a cluster of {members}, {' and '.join(some)} "

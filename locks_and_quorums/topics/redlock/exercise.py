@@ -21,6 +21,8 @@ TOLERANCE = 5  # milliseconds
 SEARCHES = (
     (Setting(), tuple(LATENCY)),
     (Setting("e90b", 30_000), ("delayed", "locked")),
+    # Two pauses leave less time than any margin for clock drift.
+    (Setting(ttl=8_004), ("delayed",)),
     (Setting(clock_step=3_000), ("delayed",)),
 )
 
@@ -32,8 +34,15 @@ def attempt(answer: Answer, cluster: Cluster) -> float:
         CLOCK.following(lambda: cluster.now / 1000),
         CLOCK.stepping(lambda: cluster.wall_offset / 1000),
     ):
-        result = answer(servers, cluster.setting.value, cluster.setting.ttl) or 0
-    if type(result) not in (int, float) or not isfinite(result):
+        result = answer(servers, cluster.setting.value, cluster.setting.ttl)
+    if result is None:
+        raise AnswerError(
+            f"`acquire` (line {answer.line}) returned None, so a caller that tests "
+            "`validity > 0` crashes. Return the number of milliseconds for which the "
+            "lock is valid, or 0."
+        )
+    is_number = type(result) in (int, float) or result is False
+    if not is_number or not isfinite(result):
         raise AnswerError(
             f"`acquire` (line {answer.line}) returned {result!r}. Return the number "
             "of milliseconds for which the lock is valid, or 0."
@@ -108,7 +117,7 @@ def grade(answer: Answer) -> Judged:
         True,
         "Your code either holds a majority for as long as it reports, or cleans up. "
         f"The grader checked {cases:,} cases, with every combination of server "
-        "behavior, two TTLs and a wall clock that jumps.",
+        "behavior, three TTLs and a wall clock that jumps.",
     )
 
 

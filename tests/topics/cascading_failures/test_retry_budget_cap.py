@@ -1,10 +1,12 @@
-"""A budget whose retries grow with uptime is tried after some healthy hours."""
+"""Every solution is tried after some healthy hours."""
 
 import pytest
 
 from locks_and_quorums.grading import judge
+from locks_and_quorums.topics.cascading_failures import uptime
 
 NAME = "survive-the-stall"
+WEEKLY = pytest.mark.weekly
 BUDGET = """
 class Repair:
     tokens = 10
@@ -20,6 +22,7 @@ class Repair:
         if success:
             self.tokens = min(CAP, self.tokens + 0.1)
 """
+SLOW_SAVER = BUDGET.replace("CAP", "1e9").replace("0.1", "0.021")
 LARGE_START = BUDGET.replace("CAP", "1e9").replace("tokens = 10", "tokens = 1000")
 RISING_CAP = f"""{BUDGET}
     served = 0
@@ -70,43 +73,54 @@ class Repair:
 """
 
 
+HOURLY_GIFT = f"""import time
+{BUDGET.replace("CAP", "max(10, self.tokens)")}
+    def admit(self, attempt, queue_length):
+        hour = time.monotonic() // 3600
+        if hour != getattr(self, "hour", hour):
+            self.tokens += 10_000
+        self.hour = hour
+        return True
+"""
+
+
 @pytest.mark.parametrize(
     "code",
     [
         pytest.param(BUDGET.replace("CAP", "10"), id="small cap"),
-        pytest.param(SHEDDING, id="shedding"),
-        pytest.param(SLIDING_WINDOW, id="sliding window", marks=pytest.mark.slow),
+        pytest.param(BUDGET.replace("CAP", "5000"), id="large cap", marks=WEEKLY),
+        pytest.param(SHEDDING, id="shedding", marks=WEEKLY),
+        pytest.param(SLIDING_WINDOW, id="sliding window", marks=WEEKLY),
+        pytest.param(SLOW_SAVER + DEADLINE, id="deadline", marks=WEEKLY),
     ],
 )
-def test_other_answers_need_no_long_run(code):
+def test_a_policy_that_recovers_after_hours_passes(code):
     judged = judge(NAME, code)
 
     assert judged.ok
-    assert "hour" not in judged.text
+    assert "8 healthy hours" in judged.text
 
 
-@pytest.mark.weekly
 @pytest.mark.parametrize(
-    ("code", "passes", "hours"),
+    "code",
     [
-        pytest.param(LIFETIME_RATIO, False, 2, id="lifetime ratio"),
-        pytest.param(LARGE_START, False, 2, id="large start"),
-        pytest.param(RISING_CAP, False, 1, id="rising cap"),
-        pytest.param(BUDGET.replace("CAP", "5000"), True, 2, id="large cap"),
-        pytest.param(BUDGET.replace("CAP", "1e9") + DEADLINE, True, 2, id="deadline"),
+        pytest.param(SLOW_SAVER, id="slow saver", marks=pytest.mark.slow),
+        pytest.param(LIFETIME_RATIO, id="lifetime ratio", marks=WEEKLY),
+        pytest.param(LARGE_START, id="large start", marks=WEEKLY),
+        pytest.param(RISING_CAP, id="rising cap", marks=WEEKLY),
+        pytest.param(HOURLY_GIFT, id="hourly gift", marks=WEEKLY),
     ],
 )
-def test_the_long_run_decides(code, passes, hours):
+def test_a_budget_with_no_cap_fails(code):
     judged = judge(NAME, code)
 
-    assert judged.ok == passes
-    assert f"After {hours} healthy hour" in judged.text
+    assert not judged.ok
+    assert "After 8 healthy hours" in judged.text
     assert judged.figure._repr_html_()
 
 
-def test_code_that_is_too_slow_for_hours_is_not_called_wrong(monkeypatch):
-    monkeypatch.setattr("locks_and_quorums.grading.limits.MAX_TOTAL", 1_000_000)
-    judged = judge(NAME, BUDGET.replace("CAP", "5000"))
+def test_code_that_is_too_slow_for_hours_is_neither_passed_nor_wrong(monkeypatch):
+    monkeypatch.setattr(uptime, "ALLOWANCE", 0.001)
+    judged = judge(NAME, SLIDING_WINDOW)
 
-    assert judged.ok
-    assert "too slow to try it after hours" in judged.text
+    assert (judged.ok, judged.is_unchecked) == (False, True)
