@@ -1,85 +1,111 @@
-"""A fix stage gives its verdict as soon as the reader has put the fix to the test."""
+"""What a game says of a run is true of that run, whatever the reader does. In Node."""
+
+import json
+import re
+from pathlib import Path
 
 import pytest
+from live_ports import run_script
 from sample_scenes import SIMULATIONS, drawn_once
 
+from locks_and_quorums import figures
+from locks_and_quorums.browser.modules import join
 from locks_and_quorums.figures.scenes import Fix
-from locks_and_quorums.figures.scenes.graph import shortest_run
+from locks_and_quorums.figures.scenes.encoding import encode
 from locks_and_quorums.figures.scenes.scene import SceneError
+from locks_and_quorums.figures.scenes.stages import NO_WAY_LEFT
 from locks_and_quorums.topics.template_chapter.diagram import model
 
-# Where the attack alone settles nothing: the run that shows the fix at work, or that
-# does what the goal asks.
-FULL_RUNS = {
-    "add-a-shard": "add-58 remove-0",
-    "coordinator-crash": "deliver-prepare-1 deliver-prepare-2 crash recover "
-    "deliver-abort-1 deliver-abort-2",
-    "failure-detection": "cut-n1-n2 ping deliver timeout" + " deliver" * 4,
-    "linearizable-reads": "partition elect write commit ack read confirm respond",
-    "local-writes": "write-ann-europe write-bob-america replicate-ann-america "
-    "forward-bob-europe replicate-bob-america",
-    "optimistic-locking": "ann-select ann-update bob-select ann-commit bob-update "
-    "bob-rollback bob-select bob-update bob-commit",
-    "pessimistic-locking": "ann bob ann ann bob bob",
-    "quorum-reads": "start-bob request-bob-r1 request-bob-r2 request-bob-r1-2 "
-    "request-bob-r2-2 start-cal request-cal-r2 request-cal-r3",
-    "read-routing": "read-f1 read-f2",
-    "split-brain": "partition timeout vote book-Ann book-Bob",
-    "transactional-outbox": "commit crash restart publish deliver",
-    "two-carts": "disconnect europe-remove america-add reconnect",
+SCRIPTS = Path(figures.__file__).with_name("scripts")
+# What a run has told its reader if the fault occurred, and the fix was used.
+FIX_AT_WORK = {
+    "add-a-shard": "joins.*leaves",
+    "atomic-updates": "the constraint rejects",
+    "cache-invalidation": "The cache rejects",
+    "cap-theorem": "rejects Bob's read",
+    "cascading-failure": "bulkhead rejects.*Cal opens",
+    "causal-consistency": "Asia hides the reply.*Cal reads",
+    "checkout-consistency": "the leader rejects",
+    "clock-skew": "has already seen timestamp",
+    "cluster-sizing": "3 of 5 servers acknowledge",
+    "consumer-offsets": "The inbox already has",
+    "coordinator-crash": "votes yes.*crashes.*The standby takes over",
+    "failure-detection": "link is down.*relays the ack",
+    "fencing-tokens": "Bob reads((?!Bob writes).)*it rejects",
+    "homemade-consensus": "in a newer term and reject it",
+    "leader-failover": "waits for replication.*(promoted|blocked)",
+    "lease-expiry": "(renews the lease.*){3}",
+    "linearizable-reads": "elect.*Bob gets an error",
+    "local-writes": "forwards the request",
+    "optimistic-locking": "matches 0 rows.*commits",
+    "pessimistic-locking": "has to wait.*now gets the lock",
+    "query-routing": "The index says",
+    "quorum-reads": "writes v2 back.*Cal returns new",
+    "race-condition": "changes no rows",
+    "raft-commit-rule": "commits it.*denies its vote",
+    "read-routing": "to the leader instead",
+    "redlock-majority": "loses Ann's key.*won't serve requests.*Bob requests",
+    "regional-outage": "Ann has to wait.*A disaster",
+    "replica-convergence": "ignores the update|is lost.*anti-entropy",
+    "replication-lag": "holds her read.*catches up",
+    "shared-cart": "they're concurrent",
+    "split-brain": "A partition.*can't replicate it to a majority",
+    "sticky-sessions": "is behind Ann's token",
+    "transactional-outbox": "finds an unsent row.*publishes",
+    "two-carts": "doesn't know yet.*The link is back",
 }
+DOCUMENT = """
+const node = (children) => ({ children, append: (...more) => children.push(...more) });
+globalThis.document = { createElement: () => node([]) };
+const textOf = (part) => (part.children
+  ? [part.textContent ?? "", ...part.children.map(textOf)].join("") : part);
+"""
+# Half of the runs follow the hints from some point on.
+WALK = """
+let seed = 1;
+const draw = (limit) => (seed = (seed * 48271) % 2147483647) % limit;
+for (const stage of input.stages.filter(({ kind }) => kind !== "walkthrough")) {
+  const run = createPlaythrough(stage, input.pool), seen = new Map();
+  for (let walk = 0; walk < 200; walk++) {
+    const hintsFrom = walk % 2 ? draw(6) : Infinity;
+    for (run.replay([]); run.moves.length && run.path.length < 30;) {
+      const hint = run.path.length >= hintsFrom && !run.completed && run.best;
+      run.replay([...run.names, (hint || run.moves[draw(run.moves.length)]).name]);
+      const said = `${progressLabel(run)} ${textOf(outcomeNote(run))}`;
+      const story = run.path.map(({ narration }) => narration).join(" ");
+      const { violation, names } = run, isOver = !run.moves.length;
+      seen.set(String(names), { kind: stage.kind, said, story, violation, isOver });
+      if (run.completed) break;
+    }
+  }
+  console.log(JSON.stringify([...seen.values()]));
+}"""
 
 
-def verdicts(positions, names, release=False):
-    """Return, for each of the moves that is possible, whether it earns the verdict."""
-    here, earned = positions[0], []
-    for name in names:
-        if move := next((m for m in here.transitions if m.name == name), None):
-            here = positions[move.target]
-            earned.append(move.decisive or here.distance == 0)
-    # A fix that holds a move back is still at work while there's only one way on.
-    held_back = len(earned) < len(names)
-    while release and held_back and not any(earned) and len(here.transitions) == 1:
-        (move,) = here.transitions
-        here = positions[move.target]
-        earned.append(move.decisive or here.distance == 0)
-    return earned
-
-
-@pytest.mark.slow
 @pytest.mark.parametrize("name", SIMULATIONS)
-def test_repeating_the_attack_earns_the_verdict(name):
-    attack = []
-    for drawn in drawn_once(name).stages:
-        if drawn.stage.kind == "challenge":
-            attack = [move.name for move in shortest_run(drawn.positions)]
-        elif drawn.stage.kind == "fix":
-            run = FULL_RUNS[name].split() if name in FULL_RUNS else attack
-            *earlier, last = verdicts(drawn.positions, run, release=True)
-            assert last
-            assert not any(earlier)
+def test_every_sentence_is_true_of_a_random_run(name):
+    before = DOCUMENT + join(SCRIPTS / "playthrough.js")
+    data = json.loads(encode(drawn_once(name).stages))
 
-
-@pytest.mark.parametrize(
-    ("name", "run", "earned"),
-    [
-        ("redlock-majority", "crash-r3 start-r3 acquire-Bob", True),
-        ("redlock-majority", "crash-r5 start-r5 acquire-Bob", False),
-        ("redlock-majority", "acquire-Bob crash-r3 start-r3", False),
-        ("lease-expiry", "acquire-Ann crash-Ann wait wait wait acquire-Bob", True),
-        ("lease-expiry", "acquire-Ann wait wait wait finish-Ann", True),
-        ("lease-expiry", "acquire-Ann crash-Ann wait acquire-Bob", False),
-        ("cascading-failure", "request-Ann request-Bob request-Ann request-Cal", True),
-        ("cascading-failure", "request-Ann request-Cal", False),
-    ],
-)
-def test_only_a_run_that_tests_the_fix_earns_the_verdict(name, run, earned):
-    (fix,) = (each for each in drawn_once(name).stages if each.stage.kind == "fix")
-
-    *earlier, last = verdicts(fix.positions, run.split())
-
-    assert earlier == [False] * (len(run.split()) - 1)
-    assert last == earned
+    for seen in run_script(SCRIPTS / "narration.js", WALK, data, before):
+        successes = 0
+        for each in seen:
+            said = each["said"]
+            is_lost = "Go back" in said
+            is_won = re.search("fix holds|No run breaks|broke it|Goal reached", said)
+            successes += bool(is_won)
+            assert not (is_lost and (is_won or "Solvable" in said)), each
+            assert is_won or is_lost or not each["isOver"], each
+            if each["kind"] == "fix" and is_won:
+                assert re.search(FIX_AT_WORK[name], each["story"]), each
+            elif each["kind"] == "fix" and is_lost:
+                assert re.search(r"moves?\. \w", said), "it needs a hint"
+            elif is_lost:
+                assert re.search(r"out of reach\. \w.*\. Go back", said), each
+                assert NO_WAY_LEFT not in said, each
+            elif each["kind"] == "challenge":
+                assert bool(is_won) == bool(each["violation"]), each
+        assert successes
 
 
 def test_a_condition_that_no_move_meets_is_an_error():

@@ -15,7 +15,9 @@ class Step:
 
     The step waits for an event that has all the fields of `until`, if given, and
     then for `ticks` more. After that it waits for its `button`, if it has one. It
-    ends by applying its `actions`, as (name, value) pairs.
+    ends by applying its `actions`, as (name, value) pairs. If its sentence would stop
+    being true, the model pauses once the button has waited `pauses_after` ticks. A last
+    step without a button keeps its sentence until the reader uses a control.
 
     A step with `choices` asks for a prediction, and has a button for each choice.
     The later step that shows the result names the right choice as its `answer`.
@@ -36,10 +38,11 @@ class Step:
     answer: str = ""
     reveals: Sequence[str] = ()
     caption: str = ""
+    pauses_after: int = 0
 
     def config(self) -> dict[str, object]:
-        """Return the fields for the player, which treats three as optional."""
-        optional = ("choices", "answer", "reveals")
+        """Return the fields for the player, which treats some as optional."""
+        optional = ("choices", "answer", "reveals", "pauses_after")
         fields = asdict(self)
         del fields["caption"]
         return {k: value for k, value in fields.items() if value or k not in optional}
@@ -49,7 +52,8 @@ def follow(model: Model, guide: Sequence[Step], delay: int) -> Iterator[list[Eve
     """Yield the events during each step, pressing each button `delay` ticks late."""
     for step in guide:
         events = _wait_for(model, step.until) if step.until else []
-        for _ in range(step.ticks + (delay if step.button or step.choices else 0)):
+        waited = min(delay, step.pauses_after or delay)
+        for _ in range(step.ticks + (waited if step.button or step.choices else 0)):
             events += model.step()
         yield events
         for name, value in step.actions:

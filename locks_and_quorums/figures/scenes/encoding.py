@@ -74,6 +74,16 @@ def encode(stages: Sequence[DrawnStage]) -> str:
         ]
         return {"decisive": moves} if moves else {}
 
+    def dead_ends(drawn: DrawnStage) -> dict[str, object]:
+        # A reason depends only on the move's name.
+        reasons = {
+            move.name: shared(move.dead_end)
+            for position in drawn.positions
+            for move in position.transitions
+            if move.dead_end
+        }
+        return {"deadEnds": reasons} if reasons else {}
+
     fields = ("kind", "id", "title", "goal", "intro", "hint", "conclusion")
     encoded = [
         {field: getattr(drawn.stage, field) for field in fields}
@@ -83,6 +93,7 @@ def encode(stages: Sequence[DrawnStage]) -> str:
             "positions": positions(drawn),
         }
         | decisive(drawn)
+        | dead_ends(drawn)
         | ({"listed": True} if drawn.is_listed else {})
         | ({"card": drawn.card} if drawn.card else {})
         for drawn in stages

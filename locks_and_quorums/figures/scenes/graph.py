@@ -20,6 +20,7 @@ class Transition(NamedTuple):
     narration: str
     exchange: Sequence[Message]
     decisive: bool = False  # completes the stage, although moves may be left
+    dead_end: str = ""  # why this move puts the goal out of reach, if it does
 
 
 @dataclass
@@ -65,13 +66,16 @@ def explore(
     return positions
 
 
-def measure_distances(positions: Sequence[Position], goals: Collection[int]) -> None:
+def measure_distances(
+    positions: Sequence[Position], goals: Collection[int], moves_left: int = 0
+) -> None:
     """Set each position's distance by searching backward from the goals."""
     sources: list[list[int]] = [[] for _ in positions]
     for index, position in enumerate(positions):
+        position.distance = -1
         for transition in position.transitions:
             sources[transition.target].append(index)
-    queue = deque((goal, 0) for goal in goals)
+    queue = deque((goal, moves_left) for goal in goals)
     while queue:
         index, distance = queue.popleft()
         if positions[index].distance < 0:

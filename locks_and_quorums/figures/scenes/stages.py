@@ -1,14 +1,16 @@
 """The stages of a simulation: see it work, break it, and try the fix."""
 
 from abc import ABC, abstractmethod
-from collections.abc import Callable, Sequence
-from dataclasses import KW_ONLY, dataclass
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import KW_ONLY, dataclass, field
 from itertools import islice
 from typing import ClassVar, Generic
 
 from .graph import Position, Transition, explore, measure_distances, with_controls
 from .model import Model, Move, State
 from .scene import SceneError
+
+NO_WAY_LEFT = "No order of the moves that are left leads there."
 
 
 @dataclass(frozen=True)
@@ -84,6 +86,9 @@ class Challenge(Stage[State]):
     id: str = "break"
     title: str = "Break it"
     card: int | None = None  # its place among the landing page's cards
+    # Why a move puts the goal out of reach, by the start of its name. The first that
+    # matches is used.
+    dead_ends: Mapping[str, str] = field(default_factory=dict)
 
     def positions(self) -> list[Position]:
         positions = explore(self.model)
@@ -92,7 +97,20 @@ class Challenge(Stage[State]):
         )
         if positions[0].distance < 1:
             raise SceneError(f"{self.title}: no sequence of moves leads to a violation")
+        for position in positions:
+            position.transitions = [
+                move._replace(dead_end=self._reason(move.name))
+                if position.distance > 0 > positions[move.target].distance
+                else move
+                for move in position.transitions
+            ]
         return positions
+
+    def _reason(self, move: str) -> str:
+        reasons = (
+            why for start, why in self.dead_ends.items() if move.startswith(start)
+        )
+        return next(reasons, NO_WAY_LEFT)
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -103,14 +121,18 @@ class Fix(Stage[State]):
     bounds: str  # completes "We checked every order of events with"
     id: str = "fix"
     title: str = "Try the fix"
-    # Whether a move from a state puts the fix to the test, which earns the verdict at
-    # once. Otherwise the verdict comes when no moves are left.
+    # Whether a move from a state puts the fix to the test, which earns the verdict.
+    # If every run does, leave it out, and the verdict comes when no moves are left.
     decisive: Callable[[State, Move[State]], bool] | None = None
 
     def positions(self) -> list[Position]:
         positions = explore(self.model, self.decisive)
-        moves = (move for position in positions for move in position.transitions)
-        if self.decisive and not any(move.decisive for move in moves):
+        tests = [
+            index
+            for index, position in enumerate(positions)
+            if any(move.decisive for move in position.transitions)
+        ]
+        if self.decisive and not tests:
             raise SceneError(f"{self.title}: no reachable move is decisive")
         for position in positions:
             if position.violation:
@@ -121,6 +143,8 @@ class Fix(Stage[State]):
         )
         if any(position.distance < 0 for position in positions):
             raise SceneError(f"{self.title}: some runs can never end; bound the model")
+        if tests:
+            measure_distances(positions, tests, moves_left=1)
         return positions
 
     def coverage(self) -> str:

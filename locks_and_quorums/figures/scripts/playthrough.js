@@ -9,12 +9,13 @@ export function createPlaythrough(stage, pool) {
   const decisive = new Set(stage.decisive?.map(String));
   const movesFrom = (index) => stage.positions[index][1].map(([name, target, narration, ...exchange]) => (
     { name: pool[name], target, narration: pool[narration], exchange: exchange.map(partAt), decisive: decisive.has(`${index},${name}`) }));
+  const distanceAfter = (move) => (move.decisive ? 0 : distanceOf(move.target));
   const bestFrom = (index) => (distanceOf(index) > 0
-    ? movesFrom(index).find(({ target }) => distanceOf(target) === distanceOf(index) - 1)
+    ? movesFrom(index).find((move) => distanceAfter(move) === distanceOf(index) - 1)
     : undefined);
 
   const shortest = [];
-  for (let move = bestFrom(0); move; move = bestFrom(move.target)) shortest.push(move);
+  for (let move = bestFrom(0); move; move = !move.decisive && bestFrom(move.target)) shortest.push(move);
   let path = [];
   const here = () => path.at(-1)?.target ?? 0;
 
@@ -31,7 +32,9 @@ export function createPlaythrough(stage, pool) {
     // After a decisive move the reader can play on, and the verdict stays.
     get completed() { return distanceOf(here()) === 0 || path.some((move) => move.decisive); },
     // How many moves have to be undone before the goal is within reach again.
-    get detour() { return path.filter(({ target }) => distanceOf(target) < 0).length; },
+    get detour() { return this.completed ? 0 : path.filter((move) => distanceAfter(move) < 0).length; },
+    get deadEnd() { return pool[stage.deadEnds?.[path.at(-this.detour)?.name]]; },
+    get promising() { return movesFrom(here()).filter((move) => distanceAfter(move) >= 0); },
     // Returns whether every move exists. If one doesn't, the stage starts over.
     replay(names) {
       path = [];

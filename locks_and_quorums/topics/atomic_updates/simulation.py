@@ -5,12 +5,14 @@ from dataclasses import replace
 from locks_and_quorums.figures.scenes import (
     Challenge,
     Fix,
+    Move,
     Simulation,
     Walkthrough,
     simulation,
 )
 from locks_and_quorums.topics.pessimistic_locking.diagram import model
 from locks_and_quorums.topics.pessimistic_locking.protocol import (
+    CHECK_FAILED,
     Database,
     Session,
     atomic_update,
@@ -21,6 +23,11 @@ NAME = "atomic-updates"
 ANN = Session("Ann", atomic_update)
 BOTH_ATOMIC = Database((("qty", 1),), (ANN, Session("Bob", atomic_update)))
 ONE_LEGACY = Database((("qty", 1),), (ANN, Session("Bob", check_then_act)))
+
+
+def _constraint_rejects(_before: Database, move: Move[Database]) -> bool:
+    histories = (each.history for each in move.state.sessions)
+    return any(result == CHECK_FAILED for each in histories for _, result in each)
 
 
 def opener() -> Simulation:
@@ -45,14 +52,22 @@ def opener() -> Simulation:
             hint="Let Bob read the stock before Ann's purchase commits.",
             conclusion="Ann's WHERE clause guards only her own statement. One writer "
             "that skips the check is enough to oversell.",
+            dead_ends={
+                "ann": "Ann committed before Bob read the stock, so he'll see that "
+                "it's sold out.",
+                "bob": "Bob has taken the last item, so Ann's UPDATE will find no "
+                "stock.",
+            },
         ),
         Fix(
             model(replace(ONE_LEGACY, check_constraint=True)),
             goal="Try again, with a constraint on the table.",
             intro="Bob still uses the old service, but the table now has the "
             "constraint CHECK (qty >= 0).",
+            hint="Let Bob read the stock before Ann's purchase commits.",
             conclusion="A constraint applies to every writer, including code that "
             "forgets the condition.",
+            decisive=_constraint_rejects,
             bounds="two buyers and one item",
         ),
     )

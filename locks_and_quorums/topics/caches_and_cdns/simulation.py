@@ -56,6 +56,12 @@ def opener() -> Simulation:
             hint="Delay Ann's SET.",
             conclusion="Everyone now gets the wrong price until the entry expires.",
             card=5,
+            dead_ends={
+                "update": "Ann hadn't queried the database yet, so she can only "
+                "read the new price.",
+                "fill": "Ann filled the cache before Bob's delete, which will "
+                "remove the old price.",
+            },
         ),
         Fix(
             model(leases=True),

@@ -3,15 +3,20 @@
 from locks_and_quorums.figures.scenes import (
     Challenge,
     Fix,
+    Move,
     Simulation,
     Walkthrough,
     simulation,
 )
 
 from .diagram import model
-from .protocol import always_serve, require_majority
+from .protocol import Store, always_serve, require_majority
 
 NAME = "cap-theorem"
+
+
+def _rejects_a_read(before: Store, move: Move[Store]) -> bool:
+    return move.name == "read-n3" and len(before.sides) > 1
 
 
 def opener() -> Simulation:
@@ -37,6 +42,12 @@ def opener() -> Simulation:
             conclusion="The store stayed available and gave up consistency. That "
             "choice is called AP, and it's often the right one for a product page.",
             card=6,
+            dead_ends={
+                "write": "Ann's only write reached n3, because nothing was in its way.",
+                "read": "Bob used his only read before Ann's write.",
+                "heal": "The replicas agree again, and you can partition the "
+                "network only once.",
+            },
         ),
         Fix(
             model(require_majority, isolated=True),
@@ -47,6 +58,7 @@ def opener() -> Simulation:
             hint="Let Ann write and Bob read before you heal the partition.",
             conclusion="Bob can't get a stale price, but while n3 is isolated, he "
             "gets no price at all. The store gives up availability.",
+            decisive=_rejects_a_read,
             bounds="one write and one replica that can be isolated",
         ),
     )

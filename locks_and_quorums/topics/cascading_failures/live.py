@@ -144,6 +144,7 @@ GUIDE = [
         title="Draining.",
         tone="wait",
         ticks=4 * SECOND,
+        pauses_after=20 * SECOND,  # the backlog would be gone in under a minute
         button="Add deadlines",
         actions=[("deadline", 1)],
         reveals=["deadline"],

@@ -39,6 +39,9 @@ def opener() -> Simulation:
             intro="Only Ann and Bob need the database, and there are three threads. "
             "Cal has one request, so choose when to send it.",
             hint="Tie up all three threads first. Impatient users retry.",
+            dead_ends={
+                "request-Cal": "Cal's only request came while a thread was still free.",
+            },
         ),
         Fix(
             model(Pool(orders_limit=2), stalled=True),

@@ -15,9 +15,8 @@ from .protocol import State
 NAME = "transactional-outbox"
 
 
-def _ships_after_the_crash(_before: State, move: Move[State]) -> bool:
-    after = move.state
-    return after.service == "restarted" and after.published and not after.queued
+def _publishes_after_the_crash(before: State, move: Move[State]) -> bool:
+    return move.name == "publish" and before.service == "restarted"
 
 
 def opener() -> Simulation:
@@ -43,6 +42,11 @@ def opener() -> Simulation:
             conclusion="This is the dual-write problem. Reversing the writes only "
             "changes which one is lost.",
             card=2,
+            dead_ends={
+                "crash": "The service crashed before either write, so neither side "
+                "has the order.",
+                "": "The service has made both writes.",
+            },
         ),
         Fix(
             model(outbox=True),
@@ -52,7 +56,7 @@ def opener() -> Simulation:
             hint="Crash after the commit, or right after publishing.",
             conclusion="A committed order's event is published at least once, and "
             "the warehouse ignores duplicates.",
-            decisive=_ships_after_the_crash,
+            decisive=_publishes_after_the_crash,
             bounds="one purchase and one crash",
         ),
         Walkthrough(

@@ -3,6 +3,7 @@
 from locks_and_quorums.figures.scenes import (
     Challenge,
     Fix,
+    Move,
     Simulation,
     Walkthrough,
     WithDirections,
@@ -10,9 +11,14 @@ from locks_and_quorums.figures.scenes import (
 )
 
 from .diagram import model
-from .protocol import hybrid_clock, wall_clock
+from .protocol import State, hybrid_clock, wall_clock
 
 NAME = "clock-skew"
+
+
+def _overrides_a_slow_clock(before: State, move: Move[State]) -> bool:
+    seen, _ = before.rows[1]
+    return move.name == "off-east" and seen >= before.now
 
 
 def opener() -> Simulation:
@@ -39,6 +45,12 @@ def opener() -> Simulation:
             hint="Give the first write the higher timestamp, and don't wait too long.",
             conclusion="Clock skew made the later write look older, and nobody got "
             "an error.",
+            dead_ends={
+                "on-east": "East's clock is the slower one, so any later write "
+                "gets a higher timestamp.",
+                "off-west": "One clock stamped both writes, so the later write wins.",
+                "wait": "East's clock has passed the first write's timestamp.",
+            },
         ),
         Fix(
             model(hybrid_clock, skew=5),
@@ -49,6 +61,7 @@ def opener() -> Simulation:
             "timestamp.",
             conclusion="This works because Ann's first write had already replicated. "
             "In the exercise, you'll handle the case where it hasn't.",
+            decisive=_overrides_a_slow_clock,
             bounds="two writes, the first replicated before the second begins",
         ),
     )

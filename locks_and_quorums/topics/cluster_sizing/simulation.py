@@ -3,14 +3,20 @@
 from locks_and_quorums.figures.scenes import (
     Challenge,
     Fix,
+    Move,
     Simulation,
     Walkthrough,
     simulation,
 )
 
 from .diagram import model, servers
+from .protocol import Cluster
 
 NAME = "cluster-sizing"
+
+
+def _writes_after_two_crashes(before: Cluster, move: Move[Cluster]) -> bool:
+    return move.name == "write" and len(before.failed) == 2
 
 
 def opener() -> Simulation:
@@ -42,6 +48,7 @@ def opener() -> Simulation:
             hint="Crash two servers, and count the acks.",
             conclusion="Any two crashes leave three servers, so five is the smallest "
             "cluster that tolerates two failures.",
+            decisive=_writes_after_two_crashes,
             bounds="five servers and two crashes",
         ),
     )

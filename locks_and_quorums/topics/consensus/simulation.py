@@ -3,14 +3,20 @@
 from locks_and_quorums.figures.scenes import (
     Challenge,
     Fix,
+    Move,
     Simulation,
     Walkthrough,
     simulation,
 )
 
-from .diagram import model
+from .diagram import State, model
 
 NAME = "homemade-consensus"
+
+
+def _old_leader_tries(before: State, move: Move[State]) -> bool:
+    leaders = sum(each.leader for each in before.cluster.servers)
+    return move.name == "book-Ann" and leaders == 2
 
 
 def opener() -> Simulation:
@@ -31,6 +37,11 @@ def opener() -> Simulation:
             intro="n1 leads, and n2 takes over when it stops hearing from n1. You can "
             "pause n1 once. Ann is connected to n1, and Bob to n2.",
             hint="Have n2 sell the seat while n1 is paused.",
+            dead_ends={
+                "book": "Ann's booking reached n2, so Bob can't get the seat.",
+                "resume": "n1 resumed before Bob booked, so the first booking will "
+                "reach both leaders.",
+            },
         ),
         Fix(
             model("pause", majorities=True),
@@ -40,6 +51,7 @@ def opener() -> Simulation:
             hint="Replace n1 while it's paused, then let it try Ann's booking.",
             conclusion="Two servers can still think they're the leader, but only one "
             "can get a majority.",
+            decisive=_old_leader_tries,
             bounds="one pause and two bookings",
         ),
     )

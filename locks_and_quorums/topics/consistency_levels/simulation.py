@@ -16,8 +16,8 @@ from .protocol import Design, State, compare_and_set
 NAME = "checkout-consistency"
 
 
-def _both_checkouts_end(_before: State, move: Move[State]) -> bool:
-    return all(each.phase in ("bought", "sold out") for each in move.state.buyers)
+def _rejects_a_late_write(before: State, move: Move[State]) -> bool:
+    return move.name.startswith("write") and before.leader == 0
 
 
 def opener() -> Simulation:
@@ -50,6 +50,10 @@ def opener() -> Simulation:
             hint="Let both buyers read before either write arrives.",
             conclusion="Neither read was stale, but the stock changed between one "
             "buyer's read and write.",
+            dead_ends={
+                "write": "This write arrived before the other buyer's read, which "
+                "will find the lamp sold out.",
+            },
         ),
         Fix(
             model(Design(compare_and_set, strong_read=False), browsed=True),
@@ -59,7 +63,7 @@ def opener() -> Simulation:
             hint="Get both buyers to read a stock of 1, then deliver their writes.",
             conclusion="One leader checks and writes in a single step, so even a "
             "stale read can't oversell.",
-            decisive=_both_checkouts_end,
+            decisive=_rejects_a_late_write,
             bounds="two buyers, one lamp and no failures",
         ),
     )

@@ -18,9 +18,9 @@ NAME = "lease-expiry"
 
 
 def _outlasts_the_lease(before: State, move: Move[State]) -> bool:
-    if any(each.phase == "crashed" for each in before.clients):
-        return move.name.startswith("acquire") and not before.holder
-    slow = any(each.worked >= TTL for each in before.clients)
+    slow = any(
+        each.phase == "working" and each.worked >= TTL for each in before.clients
+    )
     return slow and move.name.startswith(("acquire", "finish"))
 
 
@@ -61,13 +61,18 @@ def opener() -> Simulation:
             hint="Acquire the lock, and take too long to finish.",
             conclusion="Redis can't tell a slow client from a crashed one.",
             card=7,
+            dead_ends={
+                "finish": "One client has finished, and each runs the job only once.",
+                "crash": "A client that has crashed does no more work.",
+            },
         ),
         Fix(
             model(renewal=True),
-            goal="The holder now renews its lease. Try a slow job, or a crash.",
+            goal="The holder now renews its lease. Try a slow job again.",
             intro="While a client is working, a background thread resets the expiry "
             "every 10 seconds.",
-            hint="Watch the countdown while the holder is alive, and after a crash.",
+            hint="Let the holder work for 30 seconds, and then try to acquire the "
+            "lock.",
             conclusion="Renewal protects a slow job, as long as the renewals arrive.",
             decisive=_outlasts_the_lease,
             bounds="two clients whose renewals always arrive on time",
@@ -82,5 +87,8 @@ def opener() -> Simulation:
             hint="Pause the holder, and let the other client in before it resumes.",
             conclusion="A paused process can't renew its lease, and nothing stops "
             "its late write.",
+            dead_ends={
+                "finish": "One client has finished, and each runs the job only once.",
+            },
         ),
     )

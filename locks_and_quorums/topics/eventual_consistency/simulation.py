@@ -3,6 +3,7 @@
 from locks_and_quorums.figures.scenes import (
     Challenge,
     Fix,
+    Move,
     Simulation,
     Walkthrough,
     WithDirections,
@@ -10,9 +11,14 @@ from locks_and_quorums.figures.scenes import (
 )
 
 from .diagram import model
-from .protocol import merge, overwrite
+from .protocol import State, merge, overwrite
 
 NAME = "replica-convergence"
+
+
+def _ignores_or_repairs(before: State, move: Move[State]) -> bool:
+    is_ignored = move.name.startswith("deliver") and move.state.rows == before.rows
+    return is_ignored or move.name.startswith("sync")
 
 
 def opener() -> Simulation:
@@ -45,6 +51,10 @@ def opener() -> Simulation:
             hint="Let Bob write while one of Ann's updates is still in flight.",
             conclusion="They applied the same writes in different orders, and "
             "waiting won't fix that.",
+            dead_ends={
+                "deliver": "Ann's update reached every replica first, so Bob's is "
+                "the last everywhere.",
+            },
         ),
         Walkthrough(
             model(merge, lossy=True),
@@ -74,6 +84,7 @@ def opener() -> Simulation:
             hint="Repeat your reordering, or drop one of Bob's updates and sync.",
             conclusion="Timestamps make the arrival order irrelevant, and "
             "anti-entropy makes up for lost messages.",
+            decisive=_ignores_or_repairs,
             bounds="two writes, any number of lost messages, and syncs once the "
             "network is idle",
         ),

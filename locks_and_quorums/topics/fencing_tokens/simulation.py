@@ -3,14 +3,20 @@
 from locks_and_quorums.figures.scenes import (
     Challenge,
     Fix,
+    Move,
     Simulation,
     Walkthrough,
     simulation,
 )
 
 from .diagram import model
+from .protocol import State
 
 NAME = "fencing-tokens"
+
+
+def _ann_writes_after_bobs_read(before: State, move: Move[State]) -> bool:
+    return move.name == "write-Ann" and before.bob.phase == "write"
 
 
 def opener() -> Simulation:
@@ -43,6 +49,11 @@ def opener() -> Simulation:
             "counter at 1.",
             hint="Storage doesn't learn about token 34 until Bob writes.",
             conclusion="Ann wrote between Bob's read and his write.",
+            dead_ends={
+                "write-Ann": "Ann wrote before Bob read, so he'll see her increment.",
+                "write-Bob": "Storage has recorded Bob's token, so it will reject "
+                "Ann's write.",
+            },
         ),
         Fix(
             model(fence_reads=True),
@@ -50,6 +61,7 @@ def opener() -> Simulation:
             intro="Storage checks and records the token on every request.",
             hint="Try to fit Ann's write between Bob's read and his write.",
             conclusion="Once Bob has read, Ann can no longer write.",
+            decisive=_ann_writes_after_bobs_read,
             bounds="two increments and one pause",
         ),
     )

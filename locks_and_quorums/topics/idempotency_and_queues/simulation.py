@@ -43,6 +43,11 @@ def opener() -> Simulation:
             hint="Interrupt A after it adds the points, but before it commits.",
             conclusion="The broker only knows what was committed, so it delivered "
             "the message again. This is at-least-once delivery.",
+            dead_ends={
+                "crash": "A crashed before it added this message's points, and you "
+                "get only one fault.",
+                "commit": "Both messages are committed, so neither is delivered again.",
+            },
         ),
         Fix(
             model("inbox"),
@@ -66,5 +71,12 @@ def opener() -> Simulation:
             hint="Crash A between its two steps.",
             conclusion="This is at-most-once delivery. Swapping the steps only "
             "trades a duplicate for a loss.",
+            dead_ends={
+                "crash": "A crashed before it committed, so B gets the message, "
+                "and you get only one fault.",
+                "timeout": "A slow consumer still adds the points for what it "
+                "commits, and you get only one fault.",
+                "write": "Both customers have their points.",
+            },
         ),
     )

@@ -42,6 +42,11 @@ def opener() -> Simulation:
             ),
             hint="Ann's write has to commit without n1.",
             conclusion="n1 didn't know that it had been replaced.",
+            dead_ends={
+                "write": "Ann's only write went to n1, so n1 has the new price "
+                "once it's acknowledged.",
+                "read": "Bob's last read began before Ann's write had finished.",
+            },
         ),
         Fix(
             model(confirm=True),

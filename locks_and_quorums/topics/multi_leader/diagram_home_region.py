@@ -29,6 +29,7 @@ class State(NamedTuple):
 
     cluster: protocol.State
     home: str
+    overlapped: bool = False  # one update was sent while the other was on its way
 
 
 def _latency(client: str, leader: str) -> int:
@@ -38,7 +39,7 @@ def _latency(client: str, leader: str) -> int:
 
 
 def _scene(state: State, badges: tuple[str, str]) -> Scene:
-    cluster, home = state
+    cluster, home, _ = state
     statuses = {p.client: "waiting" for p in cluster.in_flight if p.kind == "forward"}
     for client, leader, _ in cluster.accepted:
         statuses[client] = f"waited\n{_latency(client, leader)} ms"
@@ -101,6 +102,10 @@ def _in_log_order(packet: protocol.Packet, cluster: protocol.State) -> bool:
     return all(packet._replace(client=c) not in cluster.in_flight for c in earlier)
 
 
+def _overlaps(packet: protocol.Packet, cluster: protocol.State) -> bool:
+    return packet.kind == "write" and any(p.kind != "write" for p in cluster.in_flight)
+
+
 def _violation(state: State) -> str | None:
     if state.cluster.in_flight:
         return None
@@ -117,7 +122,8 @@ def model(home: str = "", *, promotion: bool = False) -> Model[State]:
         config = replace(CONFIG, leader_for=lambda region, _: state.home or region)
         for packet, after in protocol.steps(state.cluster, config):
             if _in_log_order(packet, state.cluster):
-                yield _delivery(packet, State(after, state.home))
+                overlapped = state.overlapped or _overlaps(packet, state.cluster)
+                yield _delivery(packet, State(after, state.home, overlapped))
         if promotion and state.home:
             text = "Now let's repeat that update with a leader in each region."
             yield Move("promote", State(protocol.start(CONFIG), ""), text)

@@ -3,15 +3,20 @@
 from locks_and_quorums.figures.scenes import (
     Challenge,
     Fix,
+    Move,
     Simulation,
     Walkthrough,
     WithDirections,
     simulation,
 )
 
-from .diagram_home_region import model
+from .diagram_home_region import State, model
 
 NAME = "local-writes"
+
+
+def _settles_an_overlap(_before: State, move: Move[State]) -> bool:
+    return move.state.overlapped and not move.state.cluster.in_flight
 
 
 def opener() -> Simulation:
@@ -44,15 +49,20 @@ def opener() -> Simulation:
             hint="Send both updates before either one replicates.",
             conclusion="This is a write conflict. Each leader applied its own update "
             "first, and then overwrote it with the other's.",
+            dead_ends={
+                "replicate": "This update replicated before the other was made, so "
+                "both leaders apply them in the same order.",
+            },
         ),
         Fix(
             model("Europe"),
             goal="The order now has a home region. Can the leaders still diverge?",
             intro="Every update to this order goes through Europe, while other orders "
             "can have their home in America. Watch how long each user waits.",
-            hint="Send both updates, and follow Bob's.",
+            hint="Send both updates before either one replicates, and follow Bob's.",
             conclusion="Europe sequences the updates for both regions. "
             "Ann's write is still fast, but Bob's takes 81 ms.",
+            decisive=_settles_an_overlap,
             bounds="two updates and no failures",
         ),
     )

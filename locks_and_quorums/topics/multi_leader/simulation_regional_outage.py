@@ -15,8 +15,9 @@ from .protocol import State
 NAME = "regional-outage"
 
 
-def _loses_europe(_before: State, move: Move[State]) -> bool:
-    return move.name == "lose-europe"
+def _loses_anns_region(before: State, move: Move[State]) -> bool:
+    has_written = any(write.client == "Ann" for write in before.accepted)
+    return move.name == "lose-europe" and has_written
 
 
 def opener() -> Simulation:
@@ -33,6 +34,11 @@ def opener() -> Simulation:
             hint="How many regions have Ann's write when she gets her response?",
             conclusion="With asynchronous replication, a region's most recent "
             "writes exist only in that region.",
+            dead_ends={
+                "lose": "Europe failed before it had accepted Ann's write.",
+                "replicate": "America has Ann's write too, so it survives the loss of "
+                "Europe.",
+            },
         ),
         Fix(
             model(synchronous=True),
@@ -42,7 +48,7 @@ def opener() -> Simulation:
             hint="Look at what America has by the time Ann gets her response.",
             conclusion="No acknowledged write is lost. But writes now take 81 ms, "
             "and you'd need a third region to keep accepting them after an outage.",
-            decisive=_loses_europe,
+            decisive=_loses_anns_region,
             bounds="two writes and the loss of Europe once it has stored one",
         ),
     )

@@ -3,6 +3,7 @@
 from locks_and_quorums.figures.scenes import (
     Challenge,
     Fix,
+    Move,
     Simulation,
     Walkthrough,
     WithDirections,
@@ -10,8 +11,13 @@ from locks_and_quorums.figures.scenes import (
 )
 
 from .diagram import model
+from .protocol import State
 
 NAME = "failure-detection"
+
+
+def _probe_gets_through(before: State, move: Move[State]) -> bool:
+    return "n3" in before.route and not move.state.route
 
 
 def opener() -> Simulation:
@@ -37,6 +43,12 @@ def opener() -> Simulation:
             ),
             hint="What else, besides a crash, would keep the ack from arriving?",
             conclusion="To n1, this network partition looks exactly like a crash.",
+            dead_ends={
+                "ping": "Nothing is in the ping's way, and a fault has to come before "
+                "it.",
+                "crash": "n2 really is down, so n1 will be right.",
+                "cut": "The ping doesn't use that link, and you get only one fault.",
+            },
         ),
         Fix(
             model(["n3"], rounds=1),
@@ -46,6 +58,7 @@ def opener() -> Simulation:
             hint="Cut the link between n1 and n2, and follow the probe.",
             conclusion="One failed link can't block both routes, and a real crash is "
             "still detected. Two failed links could fool n1 again.",
+            decisive=_probe_gets_through,
             bounds="one fault, one probe and no late messages",
         ),
     )

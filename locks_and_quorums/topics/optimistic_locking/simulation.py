@@ -4,6 +4,7 @@ from locks_and_quorums.figures.scenes import (
     Challenge,
     Diagram,
     Fix,
+    Move,
     Simulation,
     Statement,
     Walkthrough,
@@ -19,9 +20,15 @@ from locks_and_quorums.figures.sql import (
 )
 
 from .diagram import model
+from .protocol import State
 
 NAME = "optimistic-locking"
 CONFLICT = ["ann-select", "bob-select", "ann-update", "ann-commit", "bob-update"]
+
+
+def _commits_a_retry(_before: State, move: Move[State]) -> bool:
+    sent = ([each.command for each in s.history] for s in move.state.sessions)
+    return any("ROLLBACK" in each and "COMMIT" in each for each in sent)
 
 
 def opener() -> Simulation:
@@ -47,15 +54,20 @@ def opener() -> Simulation:
             hint="Let both sessions read before either commits.",
             conclusion="The only sign of the conflict was “0 rows”, and the app "
             "never checked it.",
+            dead_ends={
+                "": "This session committed before the other read, so the second "
+                "edit will include the first.",
+            },
         ),
         Fix(
             model(),
             goal="The app now retries if no row was updated. Try to lose an edit.",
             intro="Run the statements in the order that lost an edit before, or "
             "have both sessions run UPDATE before either commits.",
-            hint="Try to make two UPDATEs succeed on the same version.",
+            hint="Let both sessions read before either commits.",
             conclusion="Only one UPDATE can succeed per version, and the loser of a "
             "conflict starts over.",
+            decisive=_commits_a_retry,
             bounds="two sessions and one edit each",
         ),
         caption="A model of PostgreSQL at READ COMMITTED, its default isolation level. "

@@ -27,6 +27,10 @@ def opener() -> Simulation:
             hint="Let both sessions read before either saves.",
             conclusion="Statement 4 was based on a read from before statement 3, so "
             "it overwrote that change.",
+            dead_ends={
+                "": "This session saved before the other read, so the second edit "
+                "will include the first.",
+            },
         ),
         caption="Statements are numbered in the order they run, and each one commits "
         "immediately.",

@@ -8,6 +8,7 @@ from locks_and_quorums.figures.scenes import (
     Diagram,
     Fix,
     Link,
+    Move,
     Node,
     Scene,
     Simulation,
@@ -62,6 +63,11 @@ def wait_for_graph() -> Diagram:
     )
 
 
+def _ends_a_wait(before: Database, move: Move[Database]) -> bool:
+    pairs = zip(before.sessions, move.state.sessions, strict=True)
+    return any(old.waits_for and not new.waits_for for old, new in pairs)
+
+
 def opener() -> Simulation:
     """Lock one row, deadlock on two, then lock them in order."""
     ann = Session("Ann", partial(check_then_act, for_update=True))
@@ -83,13 +89,18 @@ def opener() -> Simulation:
             "Each locks the source account first, then the target.",
             hint="Let each transfer lock one account before either locks its second.",
             conclusion="Neither can continue until the database aborts one of them.",
+            dead_ends={
+                "": "One transfer got both locks, so it never has to wait.",
+            },
         ),
         Fix(
             model(bank(ordered=True)),
             goal="Try again, with a fixed lock order.",
             intro="Both transfers now lock X before Y, whichever way the money moves.",
+            hint="Start the second transfer while the first holds a lock.",
             conclusion="A transfer that's waiting for X holds no locks, so the other "
             "one can always finish.",
+            decisive=_ends_a_wait,
             bounds="two transfers and two accounts",
         ),
     )

@@ -13,13 +13,14 @@ from locks_and_quorums.figures.scenes import (
 
 from .diagram import game, model, programs_for
 from .protocol import read, read_with_write_back
-from .protocol_states import State
+from .protocol_states import State, W
 
 NAME = "quorum-reads"
 
 
-def _cal_gets_a_result(before: State, move: Move[State]) -> bool:
-    return before.reader == "Cal" and len(move.state.results) > len(before.results)
+def _cal_relies_on_bob(before: State, move: Move[State]) -> bool:
+    is_done = before.reader == "Cal" and len(move.state.results) > len(before.results)
+    return is_done and len(before.acks) < W
 
 
 def opener() -> Simulation:
@@ -75,15 +76,20 @@ def opener() -> Simulation:
             conclusion="The reads overlapped only at a replica that didn't have "
             "Ann's write yet.",
             card=8,
+            dead_ends={
+                "write": "Ann's write is on so many replicas that Cal's quorum has "
+                "to include it.",
+                "request-cal": "Cal has heard from a replica that has the new value.",
+            },
         ),
         Fix(
             game(read_with_write_back, "write-ann-r1-2"),
             goal="Bob now writes back what he reads. Can Cal still get the old value?",
             intro="Ann's write has reached only r1. This time, Bob has to store his "
             "result on two replicas before he returns it.",
-            hint="Keep v2 away from as many replicas as you can.",
+            hint="Hold back Ann's messages, and let Bob read from r1.",
             conclusion="Bob wrote v2 back to a quorum, so Cal can't miss it.",
-            decisive=_cal_gets_a_result,
+            decisive=_cal_relies_on_bob,
             bounds="one writer and two readers, from this starting point",
         ),
     )

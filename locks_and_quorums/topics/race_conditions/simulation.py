@@ -53,6 +53,10 @@ def opener() -> Simulation:
             conclusion="Both checks passed, but the second buyer acted on a result "
             "that was out of date. That's a check-then-act race condition.",
             card=1,
+            dead_ends={
+                "": "This UPDATE ran before the other buyer's SELECT, which sees "
+                "that the item is sold out.",
+            },
         ),
         Fix(
             _shop(atomic_update),

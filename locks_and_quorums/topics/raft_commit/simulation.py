@@ -63,6 +63,10 @@ def opener() -> Simulation:
             "a majority has stored, even an old one like x=1. Voters compare logs "
             "by the term of the last entry first.",
             hint="Replicate x=1 first. Then compare the last terms on n2 and n3.",
+            dead_ends={
+                "vote": "n2 won the election before x=1 was committed, so n1 can "
+                "no longer commit it.",
+            },
         ),
         Fix(
             model(after_failovers("write-n1"), Experiment()),

@@ -3,6 +3,7 @@
 from locks_and_quorums.figures.scenes import (
     Challenge,
     Fix,
+    Move,
     Simulation,
     Walkthrough,
     simulation,
@@ -16,6 +17,10 @@ from .protocol import (
 )
 
 NAME = "read-routing"
+
+
+def _avoids_a_stale_follower(_before: State, move: Move[State]) -> bool:
+    return move.name.startswith("read") and move.state.served_by == "leader"
 
 
 def opener() -> Simulation:
@@ -40,6 +45,10 @@ def opener() -> Simulation:
             conclusion="The ten-second rule works only while replication lag stays "
             "under ten seconds.",
             card=4,
+            dead_ends={
+                "read": "Ann has used both of her reads.",
+                "apply": "Both followers have her write.",
+            },
         ),
         Fix(
             model(route_by_position, State(written=2, applied=(1, 2))),
@@ -49,6 +58,7 @@ def opener() -> Simulation:
             hint="Read from f1 while it's still behind, and then from f2.",
             conclusion="The app checks the follower's position, so no amount of "
             "lag can hide Ann's write.",
+            decisive=_avoids_a_stale_follower,
             bounds="one lagging follower, two reads from one device, and no failover",
         ),
     )

@@ -49,11 +49,16 @@ def opener() -> Simulation:
         Challenge(
             model(BARE_MAJORITY),
             goal="Make Bob acquire the lock while Ann still holds it.",
-            intro="Whoever has a key on three of the five servers holds the lock. "
+            intro="A client that gets keys on three of the five servers holds the lock "
+            "for 30 seconds. "
             "Ann's requests to r4 and r5 were lost, so she has exactly three. You can "
             "cause up to two crashes.",
             hint="Bob needs one more server, and these keep their keys only in memory.",
             conclusion="A server that lost Ann's key counted toward both majorities.",
+            dead_ends={
+                "wait": "Ann has finished, so she no longer holds the lock.",
+                "crash": "Neither crash took one of Ann's keys, and you get only two.",
+            },
         ),
         Fix(
             model(BARE_MAJORITY, delayed_restart=True),

@@ -44,6 +44,14 @@ def opener() -> Simulation:
             ),
             hint="Let only f1 catch up, then force Ann onto f2.",
             conclusion="Three comments vanished, although nobody deleted them.",
+            dead_ends={
+                "crash-f1": "f1 crashed before Ann saw 10 comments there, and you "
+                "get only one crash.",
+                "crash-f2": "You get only one crash, so Ann stays on f1.",
+                "replicate": "Ann can only move from f1 to f2, which has all 10 "
+                "comments.",
+                "read": "Ann has too few refreshes left.",
+            },
         ),
         Fix(
             model(token=True),

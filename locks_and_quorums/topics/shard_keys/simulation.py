@@ -3,15 +3,20 @@
 from locks_and_quorums.figures.scenes import (
     Challenge,
     Fix,
+    Move,
     Simulation,
     Walkthrough,
     WithDirections,
     simulation,
 )
 
-from .diagram import model
+from .diagram import State, model
 
 NAME = "query-routing"
+
+
+def _finds_the_order(before: State, move: Move[State]) -> bool:
+    return before.query == "order" and bool(before.pending) and not move.state.pending
 
 
 def opener() -> Simulation:
@@ -47,6 +52,7 @@ def opener() -> Simulation:
             hint="Run Order #11, and count the shards that respond.",
             conclusion="The lookup needs at most two shards, however many there "
             "are. In exchange, every new order also has to write an index entry.",
+            decisive=_finds_the_order,
             bounds="these three queries and an up-to-date index",
         ),
     )

@@ -5,6 +5,7 @@ from dataclasses import replace
 from locks_and_quorums.figures.scenes import (
     Challenge,
     Fix,
+    Move,
     Scene,
     Simulation,
     Step,
@@ -19,6 +20,7 @@ from .protocol import (
     Config,
     State,
     asynchronous,
+    is_blocked,
     synchronous,
 )
 
@@ -38,6 +40,13 @@ def scene_with_mode(state: State) -> Scene:
     ann, leader, follower = drawn.nodes
     mode = "asynchronous" if state.logs[LEADER] < 2 else "synchronous"
     return replace(drawn, nodes=[ann, replace(leader, status=mode), follower])
+
+
+def _crashes_during_a_write(_before: State, move: Move[State]) -> bool:
+    after = move.state
+    if after.crashed == LEADER:
+        return move.name == "promote" and after.logs[LEADER] > 0
+    return after.crashed is not None and is_blocked(after)
 
 
 def opener() -> Simulation:
@@ -86,6 +95,10 @@ def opener() -> Simulation:
             hint="Deliver the OK to Ann, but don't let the follower catch up.",
             conclusion="The OK only meant that the old leader had stored it.",
             card=3,
+            dead_ends={
+                "crash": "The follower has every write that the leader acknowledged.",
+                "replicate": "The follower has both of Ann's writes.",
+            },
         ),
         Fix(
             model(Config(synchronous, may_crash=(0, 1))),
@@ -94,9 +107,10 @@ def opener() -> Simulation:
                 "Try to lose an acknowledged write. [Then start over, and see what "
                 "happens to Ann when the follower crashes instead.]"
             ),
-            hint="Ann can't get an OK until the follower has her write.",
+            hint="Send a write, and then crash a server.",
             conclusion="No acknowledged write is lost, but the leader can't "
             "acknowledge new writes while its follower is down.",
+            decisive=_crashes_during_a_write,
             bounds="two writes and one crash",
         ),
     )

@@ -15,8 +15,9 @@ from .protocol import State
 NAME = "split-brain"
 
 
-def _both_clients_have_tried(_before: State, move: Move[State]) -> bool:
-    return len(move.state.results) == 2
+def _both_sides_have_tried(_before: State, move: Move[State]) -> bool:
+    results = dict(move.state.results)
+    return len(results) == 2 and results["Ann"] == "timed out"
 
 
 def opener() -> Simulation:
@@ -40,6 +41,11 @@ def opener() -> Simulation:
             hint="Stop n1's heartbeats without stopping n1.",
             conclusion="This is split brain. Healing the network won't help, because "
             "both customers already have a confirmation.",
+            dead_ends={
+                "crash": "A leader that has crashed sells nothing, and you get "
+                "only one fault.",
+                "book": "Ann's booking reached n2, so Bob can't get the seat.",
+            },
         ),
         Fix(
             model(majorities=True),
@@ -48,7 +54,7 @@ def opener() -> Simulation:
             hint="Isolate n1, elect n2, and let both clients try to book.",
             conclusion="An isolated n1 may still think it's the leader, but it can't "
             "confirm a booking without a second server.",
-            decisive=_both_clients_have_tried,
+            decisive=_both_sides_have_tried,
             bounds="one fault at n1, one election and two clients",
         ),
     )

@@ -3,6 +3,7 @@
 from locks_and_quorums.figures.scenes import (
     Challenge,
     Fix,
+    Move,
     Simulation,
     Walkthrough,
     WithDirections,
@@ -10,8 +11,13 @@ from locks_and_quorums.figures.scenes import (
 )
 
 from .diagram import model
+from .protocol import State
 
 NAME = "replication-lag"
+
+
+def _releases_a_waiting_read(before: State, move: Move[State]) -> bool:
+    return before.waiting and not move.state.waiting
 
 
 def opener() -> Simulation:
@@ -37,6 +43,9 @@ def opener() -> Simulation:
             ),
             hint="Delay replication until Ann has reloaded.",
             conclusion="No server failed: replication lag was enough.",
+            dead_ends={
+                "replicate": "The replica caught up before Ann's read reached it.",
+            },
         ),
         Fix(
             model(token=True),
@@ -46,6 +55,7 @@ def opener() -> Simulation:
             hint="Hold back the replicate message for as long as you can.",
             conclusion="Ann may have to wait, but she always sees her own change. "
             "This guarantee is called read-your-writes consistency.",
+            decisive=_releases_a_waiting_read,
             bounds="one write, one read and no failures",
         ),
     )

@@ -3,6 +3,7 @@
 from locks_and_quorums.figures.scenes import (
     Challenge,
     Fix,
+    Move,
     Simulation,
     Step,
     Walkthrough,
@@ -11,9 +12,14 @@ from locks_and_quorums.figures.scenes import (
 )
 
 from .diagram import model
-from .protocol import Config
+from .protocol import Config, State
 
 NAME = "coordinator-crash"
+
+
+def _standby_ends_the_doubt(before: State, move: Move[State]) -> bool:
+    is_resolved = "prepared" in before.shards and "prepared" not in move.state.shards
+    return before.phase == "recovered" and is_resolved
 
 
 def opener() -> Simulation:
@@ -57,6 +63,12 @@ def opener() -> Simulation:
             hint="Let both shards vote, but don't let either receive the decision.",
             conclusion="Nobody can buy this item until the coordinator is back. "
             "That's why two-phase commit is called a blocking protocol.",
+            dead_ends={
+                "crash": "A shard that hasn't voted can roll back and unlock its "
+                "row by itself.",
+                "deliver-commit": "That shard has the decision, and has unlocked its "
+                "row.",
+            },
         ),
         Fix(
             model(
@@ -66,9 +78,11 @@ def opener() -> Simulation:
             goal="The log is now replicated. Crash the coordinator again.",
             intro="A standby can take over and finish the transaction. Try one crash "
             "before the log is written, and another one after.",
-            hint="Crash the coordinator, then let the standby take over.",
+            hint="Let a shard vote, crash the coordinator, and let the standby take "
+            "over.",
             conclusion="A crash now blocks the shards only until the failover. Real "
             "systems use consensus to make sure that only one coordinator can decide.",
+            decisive=_standby_ends_the_doubt,
             bounds="one crash, assuming that log writes replicate atomically",
         ),
     )

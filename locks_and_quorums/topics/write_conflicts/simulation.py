@@ -38,6 +38,10 @@ def opener() -> Simulation:
             hint="Let both leaders accept a write before either one replicates.",
             conclusion="The writes were concurrent, so the later cart didn't contain "
             "the earlier item. Nobody got an error.",
+            dead_ends={
+                "merge": "This cart replicated before the other item was added, so "
+                "the later cart has both.",
+            },
         ),
         Fix(
             model(vectors=True),

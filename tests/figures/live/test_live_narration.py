@@ -2,8 +2,10 @@
 
 import itertools
 import json
+import re
 
-from live_ports import run_script
+import pytest
+from live_ports import random_actions, run_script
 
 from locks_and_quorums.browser.modules import join
 from locks_and_quorums.topics.cascading_failures.live import SIMULATION as STORM
@@ -109,4 +111,58 @@ def test_every_setting_of_the_shards_gets_one_sentence_that_fits_its_load():
                 model.act(*action)
             for shard in model.step()[:-1]:
                 assert shard["hot_writes"] <= 1.05 * shard["capacity"], setting
+    assert len(set().union(*map(titles, runs))) >= 5
+
+
+def storm_facts(summary):
+    attempts, good, queued = map(int, re.findall(r"\d+", summary))
+    return {
+        "Draining.": queued > 0,
+        "Healthy.|Recovered.": good > 0 and queued <= 100,
+        "Still down.|A retry storm.|Overloaded.": queued >= 50,
+        "Coping.|Recovering.": good > 0,
+        "Filling up.": attempts > 100,
+        "Waiting.": good == 0,
+    }
+
+
+def breaker_facts(summary):
+    busy = int(re.search(r"(\d+) of 50", summary)[1])
+    return {
+        "Healthy.": "is up" in summary and "open" not in summary,
+        "Out of threads.": "hung" in summary and busy >= 25,
+        "Failing fast.": "breaker is open" in summary,
+        "Half-open.": "half-open" in summary,
+        "Hung.": "hung" in summary and busy > 0,
+        "Flapping.": "is up" in summary and "is off" not in summary,
+        "Some errors.": "is up" in summary,
+    }
+
+
+def raft_facts(summary):
+    leaders = summary.count(": leader")
+    return {
+        "Healthy.": leaders == 1 and not re.search("crashed|cut off", summary),
+        "Available.|Catching up.|Replicating.|Leader cut off.": leaders > 0,
+        "Waiting for a write.|Unsafe leader.": leaders > 0,
+        "No leader.": leaders == 0,
+        "Two leaders.": leaders >= 2,
+        "Election.": "candidate" in summary,
+        "Unavailable.": bool(re.search("crashed|cut off", summary)),
+    }
+
+
+@pytest.mark.parametrize(
+    ("simulation", "facts"),
+    [(STORM, storm_facts), (BREAKER, breaker_facts), (RAFT, raft_facts)],
+    ids=["storm", "breaker", "raft"],
+)
+def test_every_sentence_is_true_after_random_moves_and_long_waits(simulation, facts):
+    scripts = [random_actions(simulation, seed, 6_000, 12) for seed in range(12)]
+    runs = watch(simulation, scripts, range(300, 12_000, 97))
+
+    for actions, seen in zip(scripts, runs, strict=True):
+        for each in seen:
+            for claims, holds in facts(each["summary"]).items():
+                assert holds or each["title"] not in claims.split("|"), (each, actions)
     assert len(set().union(*map(titles, runs))) >= 5

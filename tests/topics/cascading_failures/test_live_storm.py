@@ -64,7 +64,7 @@ def test_backoff_has_the_chapters_range(attempt):
     assert min(ours) == pytest.approx(min(chapters), abs=0.1)
 
 
-@pytest.mark.parametrize("delay", [0, 137, 2_000])
+@pytest.mark.parametrize("delay", [0, 137, 2_000, 6_000])
 def test_the_guide_is_true_however_long_the_reader_waits(delay):
     steps = list(map(counts, SIMULATION.guided_run(delay)))
     healthy, stalled, retrying, down, storm, dip, later, draining, recovered = steps
@@ -77,7 +77,7 @@ def test_the_guide_is_true_however_long_the_reader_waits(delay):
     assert dip["sent"] < 0.8 * 8 * 320
     assert later["sent"] == pytest.approx(3.2 * delay, rel=0.2)
     assert not any(each["on time"] for each in (down, storm, dip, later, draining))
-    seconds = 4 + delay / SECOND
+    seconds = 4 + min(20, delay / SECOND)  # and then the tour pauses
     assert draining["late"] - draining["sent"] == pytest.approx(20 * seconds, abs=11)
     assert recovered["skipped"] > 400
     assert recovered["late"] == 0

@@ -3,15 +3,17 @@
 // `onDone` is called at the guide's end, or once a reader who left it has used all of its controls.
 export function createGuide(steps, apply, onDone) {
   const untried = new Set(steps.flatMap((step) => step.actions ?? []).map(([name]) => name));
-  let awaited, ticksLeft, prediction;
+  let awaited, ticksLeft, prediction, lastWord;
   const guide = {
     index: -1,
     step: undefined,
     isReady: () => Boolean(guide.step) && !awaited && ticksLeft <= 0,
+    isHeld: () => guide.isReady() && -ticksLeft >= guide.step.pauses_after,
+    wasLeft: () => !guide.step && guide.index < steps.length,
     isRevealed: (name) => !guide.step || !steps.some((step, index) => index > guide.index && step.reveals?.includes(name)),
     // A step that answers the reader's prediction has the verdict as its title.
     line() {
-      if (!guide.step?.answer || !prediction) return guide.step;
+      if (!guide.step?.answer || !prediction) return guide.step ?? lastWord;
       if (prediction === guide.step.answer) return { ...guide.step, title: "As you predicted." };
       // On a green banner, a wrong prediction would look right.
       return { ...guide.step, title: "Not as you predicted.", tone: guide.step.tone === "good" ? "wait" : guide.step.tone };
@@ -22,6 +24,7 @@ export function createGuide(steps, apply, onDone) {
         apply(...action);
         untried.delete(action[0]);
       }
+      lastWord = guide.step?.button || guide.step?.choices?.length ? undefined : guide.step;
       guide.step = steps[++guide.index];
       if (!guide.step && steps.length) onDone();
       awaited = guide.step?.until;
@@ -36,9 +39,15 @@ export function createGuide(steps, apply, onDone) {
     },
     // Whether this action is the one that the step's button offers.
     expects: (name, value) => guide.isReady() && String(guide.step.actions) === String([name, value]),
+    // Goes to where another guide was left. `tick` advances the model.
+    catchUp(other, tick) {
+      while (guide.index < other.index) (guide.isReady() ? guide.next : tick)();
+      prediction = other.prediction;
+    },
+    get prediction() { return prediction; },
     // `control` is the one that the reader used instead, if any.
     leave(control) {
-      guide.step = undefined;
+      guide.step = lastWord = undefined;
       untried.delete(control);
       if (steps.length && !untried.size) onDone();
     },

@@ -43,8 +43,9 @@ export function createView(stage, player) {
     const { settings } = player, phase = state.breaker.state;
     const line = (tone, title, text) => ({ tone, title, text });
     const served = settings.fallback ? "users get the fallback" : "users get an error";
-    // A recent refusal is out of date once the breaker has opened or the service is back.
-    if (now - lastRefused < TICKS_PER_SECOND && state.hung && !isOpen()) {
+    // A recent refusal is out of date once the breaker has opened, the service is back or timeouts have emptied the pool.
+    const isCrowded = 2 * state.threads.filter(Boolean).length >= state.threads.length;
+    if (now - lastRefused < TICKS_PER_SECOND && state.hung && isCrowded && !isOpen()) {
       if (settings.timeout) return line("bad", "Out of threads.", "Calls time out, but new ones block the threads again.");
       return line("bad", "Out of threads.", settings.breaker ? "Without a timeout, no call fails, so the breaker has nothing to count." : "Every thread is waiting for the service.");
     }
