@@ -5,6 +5,8 @@ import signal
 import subprocess
 import time
 
+from locks_and_quorums.debugger import undebugged_children
+
 from . import guard
 from .binaries import MissingServer
 from .environment import for_a_server
@@ -38,7 +40,7 @@ class Process:
             group = guard.group_of(self.user)
             drop = {"user": self.user, "group": group, "extra_groups": []}
         self._log_start = self.log.stat().st_size if self.log.exists() else 0
-        with self.log.open("ab") as log:
+        with self.log.open("ab") as log, undebugged_children():
             try:
                 self._popen = subprocess.Popen(
                     [str(word) for word in self.command],

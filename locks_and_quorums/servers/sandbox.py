@@ -16,6 +16,8 @@ from contextlib import ExitStack
 from enum import Enum, auto
 from pathlib import Path
 
+from locks_and_quorums.debugger import undebugged_children
+
 from . import guard, startup
 from .arguments import text, whole_number
 from .binaries import require_posix
@@ -96,12 +98,13 @@ class Sandbox:
 
     def _set_guard(self):
         python = [sys.executable, "-I", "-S", guard.__file__]
-        return subprocess.Popen(
-            [*python, str(self.directory), str(os.getpid())],
-            stdin=subprocess.PIPE,
-            cwd="/",
-            start_new_session=True,
-        )
+        with undebugged_children():
+            return subprocess.Popen(
+                [*python, str(self.directory), str(os.getpid())],
+                stdin=subprocess.PIPE,
+                cwd="/",
+                start_new_session=True,
+            )
 
     def _end(self):
         if self._guard:
