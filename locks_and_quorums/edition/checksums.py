@@ -2,6 +2,7 @@
 
 import json
 import re
+from collections.abc import Iterator
 from hashlib import sha256
 from pathlib import Path
 
@@ -37,9 +38,23 @@ def is_unedited(path: Path) -> bool:
     """Whether a notebook is ours, and its cells' sources are as we wrote them."""
     try:
         notebook = json.loads(path.read_bytes())
-        return bool(sources_of(notebook) == notebook["metadata"]["edition"]["checksum"])
+        originals = (sources_of({"cells": each}) for each in _originals(notebook))
+        return notebook["metadata"]["edition"]["checksum"] in originals
     except (OSError, ValueError, KeyError, TypeError):
         return False
+
+
+def _originals(notebook: Notebook) -> Iterator[list[Cell]]:
+    """Yield what the cells may have been, before a key press added empty ones."""
+    cells = list(notebook["cells"])
+    yield [cell for cell in cells if not _is_empty(cell)]
+    yield cells  # an owner's notebook may have empty cells of its own
+    while cells and _is_empty(cells.pop()):
+        yield cells
+
+
+def _is_empty(cell: Cell) -> bool:
+    return not "".join(cell["source"]).strip()
 
 
 def _without_run(cell: Cell) -> Cell:
