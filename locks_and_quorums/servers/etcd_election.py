@@ -2,10 +2,12 @@
 
 from .etcd_client import EtcdUnavailable
 
+GLANCE = 0.3  # seconds; these are polled, and a paused member never answers
+
 
 def all_agree(members):
     """Return whether all are members of one cluster, theirs, with one leader."""
-    heard = [member.status() for member in members]
+    heard = [member.status(GLANCE) for member in members]
     leaders = {status.get("leader", "0") for status in heard}
     ids = {status["header"]["member_id"] for status in heard}
     clusters = {status["header"]["cluster_id"] for status in heard}
@@ -22,7 +24,7 @@ def leader_of_a_majority(members, together):
     followed = {}  # number of a member that answers, to the id of its leader
     for member in members:
         try:
-            status = member.status()
+            status = member.status(GLANCE)
         except EtcdUnavailable:
             continue
         number_of[status["header"]["member_id"]] = member.number

@@ -64,9 +64,9 @@ class EtcdMember:
             condition, what, deadline=30, process=self.process, ignore=not_yet
         )
 
-    def status(self):
+    def status(self, timeout=10):
         """Return what the member says of itself; asks nobody else."""
-        return EtcdClient(self.port, timeout=0.3).call("maintenance/status")
+        return EtcdClient(self.port, timeout).call("maintenance/status")
 
     def id(self):
         """Return the number that etcd gave the member."""

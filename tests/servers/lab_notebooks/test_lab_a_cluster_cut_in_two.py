@@ -165,3 +165,21 @@ def test_a_cut_restores_the_links_of_a_partition(lab):
     etcd.cut((1, 2))
 
     assert lab["etcdctl"].transcript("n5", "put price 70").endswith("\nOK")
+
+
+@pytest.mark.parametrize("leader", [2, 3])
+def test_the_verdict_is_the_same_whoever_leads(lab, said, monkeypatch, leader):
+    etcd = lab["etcd"]
+    reset = etcd.reset
+    monkeypatch.setattr(etcd, "reset", lambda: reset() or etcd.lead(leader))
+
+    assert said(in_turn(looks_first)) == STARTER
+    assert said(in_turn(compares)) == RIGHT
+
+
+def test_an_outage_that_the_grader_did_not_cause_is_no_verdict(lab, said):
+    def unlucky(members, old, new):
+        lab["etcd"].kill(3)
+        in_turn(compares)(members, old, new)
+
+    assert said(unlucky).startswith("Can't check this.")

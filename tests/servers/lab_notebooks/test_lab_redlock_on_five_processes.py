@@ -1,5 +1,7 @@
 """What a reader chooses is run, and the answer says what a kill cannot tell."""
 
+from threading import Timer
+
 import pytest
 from listings import assigned_value, listing
 from redis.exceptions import ResponseError
@@ -66,3 +68,25 @@ def test_a_rejected_command_is_no_outage(lab, lock):
 
     with pytest.raises(ResponseError, match="invalid expire time"):
         lab[lock](lab["nodes"], "Ann", ttl=0)
+
+
+@pytest.mark.parametrize(
+    ("seconds", "sentence"), [(1, "Step 1 is done."), (12, "Can't check this.")]
+)
+def test_a_stall_does_not_reject_the_right_answer(
+    lab, capsys, monkeypatch, seconds, sentence
+):
+    restart, slow = lab["restart"], lab["nodes"][3]
+    resume = Timer(seconds, slow.process.resume)
+
+    def restart_and_stall(node):
+        restart(node)
+        if node is slow:
+            slow.process.pause()
+            resume.start()
+
+    monkeypatch.setitem(lab, "restart", restart_and_stall)
+    lab["check"]([], THREE, "no", "always")
+    resume.join()
+
+    assert sentence in capsys.readouterr().out

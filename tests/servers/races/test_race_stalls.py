@@ -88,3 +88,29 @@ def test_a_slow_coroutine_that_blocks_its_loop_gets_a_verdict(race, db):
         return stock(db)
 
     assert race.check({"Ann": read}, lambda _: True)
+
+
+def test_a_second_request_is_out_of_turn_even_while_another_caller_runs(race, db, each):
+    has_reply, has_sent = threading.Event(), threading.Event()
+
+    def ann(connection):
+        stock(connection)
+        has_reply.set()
+        has_sent.wait(5)
+        time.sleep(0.3)  # so that the request arrives before she returns
+
+    def late(connection):
+        has_reply.wait(5)
+        has_sent.set()
+        connection.execute("SELECT pg_sleep(2)")
+
+    anns, first, second = each(ann, stock, late).values()
+
+    def cal():
+        with ThreadPoolExecutor() as threads:
+            threads.submit(first)
+            threads.submit(second)
+
+    result = race.check({"Ann": anns, "Cal": cal}, lambda _: True)
+
+    assert_inconclusive(result, "`SELECT pg_sleep(2)` arrived out of turn")

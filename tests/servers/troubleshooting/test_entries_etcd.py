@@ -79,7 +79,9 @@ def test_etcd_elections(shop):
     cause(shop, "etcd-elections")
     assert sum(changes()) >= sum(healthy) + 2 * 4
 
-    shop.restart_etcd(**TIMEOUTS)
+    # A restarted member skips most of its timeout once it has reached both peers, and
+    # that can be after the leader has stalled.
+    shop.restart_etcd(**TIMEOUTS, ETCD_INITIAL_ELECTION_TICK_ADVANCE="false")
     for number in etcd.members:
         write(shop, number)
     leader, before = etcd.leader(), changes()
