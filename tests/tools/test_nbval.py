@@ -107,3 +107,14 @@ def test_a_server_without_a_wheel_keeps_its_own_advice():
         binary(["no-such-server"], "its-package")
 
     assert "install its-package" in what_is_missing(f"MissingServer: {error.value}")
+
+
+@pytest.mark.slow
+def test_a_contributors_ipython_settings_change_no_output(tmp_path, monkeypatch):
+    settings = tmp_path / "profile_default/ipython_config.py"
+    settings.parent.mkdir()
+    settings.write_text('c.InteractiveShell.ast_node_interactivity = "all"\n')
+    monkeypatch.setenv("IPYTHONDIR", str(tmp_path))
+    cell = new_code_cell("1 + 1\npass", execution_count=1)
+
+    assert validate(tmp_path, {"a.ipynb": [cell]})[0] == "."

@@ -7,6 +7,7 @@ each lab's needs is kept. pyproject.toml loads this plugin.
 import os
 import re
 from collections.abc import Generator
+from tempfile import TemporaryDirectory
 
 import pytest
 from nbval.plugin import NbCellError
@@ -18,6 +19,10 @@ SKIPPED = pytest.StashKey[str]()
 
 def pytest_configure(config: pytest.Config) -> None:
     """Find nbval's rules from any folder, and keep each notebook in one kernel."""
+    # A contributor's IPython settings would change the outputs.
+    settings = TemporaryDirectory(ignore_cleanup_errors=True)
+    config.add_cleanup(settings.cleanup)
+    os.environ["IPYTHONDIR"] = settings.name
     if config.getoption("dist", None) == "load":  # which -n implies
         config.option.dist = "loadfile"
     rules = config.option.nbval_sanitize_with
