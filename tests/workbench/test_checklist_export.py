@@ -54,5 +54,29 @@ def test_any_text_keeps_its_lines_and_stays_text():
         assert {*tags} <= {"h1", "ul", "li", "p", "br", "pre", "code"}, text
         assert (tags.count("h1"), tags.count("li")) == (1, 2), text
         detail = page.li.ul.extract()
+        for block in page.select("pre"):
+            block.insert_before("\n")
         assert lines(detail.text.replace("Technology:", "")) == lines(text)
         assert lines(page.li.text.partition("because")[2]) == lines(text)
+
+
+def test_a_period_is_added_only_where_a_sentence_has_no_end():
+    reasons = ['he said "no."', "(it is rare!)", "of these:", 'he said "no"', "f(x)"]
+    pages = exported(*({"reason": each} for each in reasons))
+
+    endings = [page.li.text.partition("because ")[2] for page in pages]
+    assert endings == [*reasons[:3], 'he said "no".', "f(x)."]
+
+
+def test_a_reason_keeps_its_indentation():
+    (page,) = exported({"reason": SQL})
+
+    assert page.code.text == SQL.partition("\n")[2] + "\n"
+
+
+def test_a_url_is_one_link():
+    url = "https://example.com/~ann/a_b_(c)?x=1&y=[2]"
+    pages = exported({"reason": url}, {"tradeoff": f"(see {url}), and *more*"})
+
+    assert [page.a.text for page in pages] == [url, url]
+    assert "), and *more*." in pages[1].text

@@ -7,13 +7,26 @@ import { lineText, linesOf } from "./row-text.js";
 /** @type {(text: string) => string} */
 export const escapeMarkdown = (text) => text.replace(/[\\`*_[\]<&~$]/g, "\\$&");
 
+// Punctuation after a URL belongs to the sentence, as does a bracket that it didn't open.
+const URL_IN_TEXT = /(https?:\/\/(?:[^\s<>()]|\([^\s<>()]*\))+(?<![.,;:!?"'”’]))/;
+
+/**
+ * An escape would end a bare URL's link early, and nothing is markup between angle brackets.
+ * @type {(text: string) => string}
+ */
+const escapeOutsideUrls = (text) =>
+  text
+    .split(URL_IN_TEXT)
+    .map((part, index) => (index % 2 ? `<${part}>` : escapeMarkdown(part)))
+    .join("");
+
 /**
  * Leaves `code` as it is, since Markdown shows whatever is inside as text.
  * @type {(text: string) => string}
  */
 const escapeOutsideCode = (text) =>
   text.replace(/`+[^`\n]*`*|[^`]+/g, (part) =>
-    /^`[^`]+`$/.test(part) ? part : escapeMarkdown(part),
+    /^`[^`]+`$/.test(part) ? part : escapeOutsideUrls(part),
   );
 
 /**
@@ -38,11 +51,12 @@ const escapeLine = (line) =>
 /** @type {(line: Line, indent: string) => string} */
 function listItem(line, indent) {
   const { label, text } = line;
-  // Two spaces at the end of a line are Markdown's line break.
+  const [first, ...others] = lineText(line).split("\n");
+  // Only a fence keeps indentation. Two spaces at the end of a line are a line break.
   const item =
-    label && text.includes("\n")
-      ? `${label}:\n${fenced(text)}`
-      : lineText(line).split("\n").map(escapeLine).join("  \n");
+    others.length && (label || /\n[ \t]/.test(text))
+      ? `${escapeLine(first)}\n${fenced(others.join("\n"))}`
+      : [first, ...others].map(escapeLine).join("  \n");
   return `${indent}- ${item.replaceAll("\n", `\n${indent}  `)}`;
 }
 

@@ -27,10 +27,11 @@ export const counted = (count, noun) => `${count} ${noun}${count === 1 ? "" : "s
 export const asTyped = (text) => text.replace(/\r\n?/g, "\n").trim();
 
 /**
- * Text of several lines is often code, which a period would break.
+ * Text of several lines is often code, which a period would break, as it would a URL.
  * @type {(text: string) => string}
  */
-const withPeriod = (text) => (/\n|[.!?;]$/.test(text) ? text : `${text}.`);
+const withPeriod = (text) =>
+  /\n|[.!?;:,…。][\p{Pe}\p{Pf}"']*$|https?:\/\/\S+$/u.test(text) ? text : `${text}.`;
 
 /**
  * Returns the row's sentence, then a line for each detail.

@@ -359,7 +359,9 @@ def test_a_readers_solution_plays_on_the_site(context, server):
 @pytest.mark.parametrize(
     "topic", ["sharding", "cascading_failures", "circuit_breakers"]
 )
-def test_ending_a_tour_moves_no_slider(open_context, tmp_path, topic, width):
+def test_ending_a_tour_moves_no_slider_and_has_a_way_back(
+    open_context, tmp_path, topic, width
+):
     simulation = import_module(f"locks_and_quorums.topics.{topic}.live").SIMULATION
     file = tmp_path / "tour.html"
     file.write_text(preview(simulation).replace("<main>", MANUAL_FRAMES), "utf-8")
@@ -374,8 +376,30 @@ def test_ending_a_tour_moves_no_slider(open_context, tmp_path, topic, width):
         play(page, 3)
     expect(page.locator(".live-skip")).to_be_visible()
     before = slider.bounding_box()
+    sentence = page.locator(".live-narration p")
+    left_at = sentence.inner_text()
 
     slider.press("ArrowRight")
 
-    expect(page.locator(".live-skip")).to_be_hidden()
+    expect(sentence).not_to_have_text(left_at)
     assert slider.bounding_box()["y"] == before["y"]
+    press(page, "Back to the tour")
+    expect(sentence).to_have_text(left_at)
+
+
+def test_the_storms_tour_is_true_for_a_reader_who_waits(open_storm):
+    page = open_storm()
+    narration = page.locator(".live-narration p")
+    for label in "Stall it for", "Try backoff", "Add a retry budget":
+        press(page, label)
+        play(page, 60)
+    expect(narration).to_contain_text("Draining.")
+    assert numbers_of(page)[2] > 300
+
+    press(page, "Add deadlines")
+    play(page, 60)
+    assert numbers_of(page) == [80, 80, 0]
+    expect(narration).to_contain_text(SIMULATION.guide[-1].text)
+    press(page, "Stall the database")
+    play(page, 1)
+    expect(narration).to_contain_text("Stalled.")

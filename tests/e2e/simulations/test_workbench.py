@@ -400,3 +400,41 @@ def test_back_leaves_a_linked_design_but_a_jump_does_not(phone, server, start):
 def test_a_damaged_percent_encoded_link_is_reported(phone, server):
     phone.goto(server + WORKBENCH + "#design%3Dfaults%2")
     expect(phone.locator(".wb [role=alert]")).to_contain_text("damaged")
+
+
+@pytest.mark.weekly
+def test_a_reload_opens_a_link_only_while_it_is_on_the_screen(phone, server):
+    banner = phone.get_by_text("This design came from a link")
+    phone.goto(server + WORKBENCH + "#design=strong")
+    press(phone, "Briefs")
+    press(phone, "Free play")
+    phone.reload()
+    expect(banner).to_be_visible()
+
+    press(phone, "Briefs")
+    choose(phone, read="eventual")
+    phone.reload()
+    expect(phone.locator(".wb-task")).to_be_visible()
+
+
+@pytest.mark.weekly
+def test_a_briefs_design_has_a_link(context, page, server):
+    context.grant_permissions(["clipboard-write"])
+    page.goto(server + WORKBENCH)
+    press(page, "Briefs")
+    choose(page, read="eventual")
+    latency = score(page, "latency").inner_text()
+    press(page, "Copy link")
+    expect(page.get_by_text("Copied the link")).to_be_visible()
+
+    page.goto(pasted(context))
+
+    expect(page.get_by_text("This design came from a link")).to_be_visible()
+    expect(score(page, "latency")).to_have_text(latency)
+
+
+@pytest.mark.weekly
+def test_a_mark_keeps_its_background_in_print(phone):
+    expect(phone.locator(".wb-verdict i").first).to_have_css(
+        "print-color-adjust", "exact"
+    )

@@ -467,3 +467,12 @@ def test_the_sign_between_two_keys_can_be_read(page, server):
         colour = sign.evaluate("one => getComputedStyle(one).color")
         parts = [float(part) for part in re.findall(r"[\d.]+", colour)[:3]]
         assert paper - sum(parts) / 3 > 100
+
+
+@pytest.mark.weekly
+def test_tab_goes_through_the_contents_that_enter_has_opened(page, server):
+    page.goto(f"{server}/book/index.html")
+    page.get_by_role("button", name="Course contents").press("Enter")
+    page.keyboard.press("Tab")
+
+    expect(page.locator("#pst-primary-sidebar :focus")).to_be_visible()

@@ -102,3 +102,11 @@ def test_a_phone_has_a_copy_button_above_every_command(open_context, server):
     buttons.first.tap()
     page.get_by_role("button", name="Copied").wait_for()
     assert pasted(context) == commands.first.locator("pre").text_content().strip()
+
+
+@pytest.mark.weekly
+def test_the_main_link_keeps_its_background_in_print(page, server):
+    page.goto(f"{server}/book/troubleshooting.html")
+
+    link = page.locator(".symptom-index a:has(strong)")
+    expect(link).to_have_css("print-color-adjust", "exact")
