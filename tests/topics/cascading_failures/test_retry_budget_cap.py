@@ -73,6 +73,19 @@ class Repair:
 """
 
 
+COUNTS_IN_A_LOOP = """
+from collections import deque
+
+class Repair:
+    last, total = deque(maxlen=200), 0
+
+    def should_send(self, attempt):
+        return sum(1 for ok in self.last if not ok) < 20 or attempt == 1
+
+    def on_result(self, success):
+        self.total += 1
+        self.last.append(success)
+"""
 HOURLY_GIFT = f"""import time
 {BUDGET.replace("CAP", "max(10, self.tokens)")}
     def admit(self, attempt, queue_length):
@@ -91,6 +104,7 @@ HOURLY_GIFT = f"""import time
         pytest.param(BUDGET.replace("CAP", "5000"), id="large cap", marks=WEEKLY),
         pytest.param(SHEDDING, id="shedding", marks=WEEKLY),
         pytest.param(SLIDING_WINDOW, id="sliding window", marks=WEEKLY),
+        pytest.param(COUNTS_IN_A_LOOP, id="counts in a loop", marks=WEEKLY),
         pytest.param(SLOW_SAVER + DEADLINE, id="deadline", marks=WEEKLY),
     ],
 )
@@ -98,7 +112,7 @@ def test_a_policy_that_recovers_after_hours_passes(code):
     judged = judge(NAME, code)
 
     assert judged.ok
-    assert "8 healthy hours" in judged.text
+    assert "5 healthy hours" in judged.text
 
 
 @pytest.mark.parametrize(
@@ -115,7 +129,7 @@ def test_a_budget_with_no_cap_fails(code):
     judged = judge(NAME, code)
 
     assert not judged.ok
-    assert "After 8 healthy hours" in judged.text
+    assert "After 5 healthy hours" in judged.text
     assert judged.figure._repr_html_()
 
 
