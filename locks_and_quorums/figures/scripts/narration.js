@@ -16,9 +16,8 @@ export function progressLabel({ stage, path, shortest, detour }) {
 
 // Returns the note for a run that is over, one way or the other.
 export function outcomeNote({ stage, completed, violation, detour, deadEnd }) {
-  const goBack = `Go back ${movesPhrase(detour)}`;
-  if (detour && stage.kind === "fix") return narrationNote("wait", "This run won’t put the fix to the test.", `${goBack}.`, stage.hint);
-  if (detour) return narrationNote("wait", "The goal is now out of reach.", deadEnd, `${goBack} and try something else.`);
+  if (detour && stage.kind === "fix") return narrationNote("wait", "There’s nothing left for the fix to prevent.", `Go back ${movesPhrase(detour)} to see it stop the failure.`, stage.hint);
+  if (detour) return narrationNote("wait", "The goal is now out of reach.", deadEnd, `Go back ${movesPhrase(detour)} and try something else.`);
   if (!completed) return "";
   if (stage.kind === "fix") return narrationNote("good", stage.title === "Try the fix" ? "The fix holds." : "No run breaks it.", stage.conclusion, stage.coverage);
   // A challenge with another title may show a trade-off rather than a bug.

@@ -18,9 +18,7 @@ NAME = "lease-expiry"
 
 
 def _outlasts_the_lease(before: State, move: Move[State]) -> bool:
-    slow = any(
-        each.phase == "working" and each.worked >= TTL for each in before.clients
-    )
+    slow = any(each.worked >= TTL for each in before.clients)
     return slow and move.name.startswith(("acquire", "finish"))
 
 

@@ -15,8 +15,8 @@ from .protocol import State
 NAME = "fencing-tokens"
 
 
-def _ann_writes_after_bobs_read(before: State, move: Move[State]) -> bool:
-    return move.name == "write-Ann" and before.bob.phase == "write"
+def _ann_resumes_after_bobs_read(before: State, move: Move[State]) -> bool:
+    return move.name in ("read-Ann", "write-Ann") and before.bob.phase == "write"
 
 
 def opener() -> Simulation:
@@ -61,7 +61,7 @@ def opener() -> Simulation:
             intro="Storage checks and records the token on every request.",
             hint="Try to fit Ann's write between Bob's read and his write.",
             conclusion="Once Bob has read, Ann can no longer write.",
-            decisive=_ann_writes_after_bobs_read,
+            decisive=_ann_resumes_after_bobs_read,
             bounds="two increments and one pause",
         ),
     )

@@ -112,7 +112,7 @@ def test_the_fixes_are_offered_after_the_failure_or_a_skip(open_storm):
     page, skipped = open_storm(), open_storm()
     press(skipped, "Skip the tour")
     expect(skipped.get_by_role("switch")).to_have_count(4)
-    expect(skipped.get_by_role("button", name="Pause")).to_be_focused()
+    expect(skipped.get_by_role("button", name="Back to the tour")).to_be_focused()
 
     press(page, "Stall it for 10 seconds")
     play(page, 12)
