@@ -17,6 +17,7 @@ from real_clients import fill_redis, plain, read_redis
 from locks_and_quorums.designs import Postgres, Redis, errors
 from locks_and_quorums.designs.attempts import arguments
 from locks_and_quorums.designs.values import freeze, thaw
+from locks_and_quorums.grading import redis_clock
 from locks_and_quorums.topics.design_job_scheduler.database import wait
 
 NO_SESSION = freeze({})
@@ -27,7 +28,8 @@ def obstacle(design):
     stores = design.named_stores().values()
     if not all(isinstance(store, Postgres | Redis) for store in stores):
         return "a queue or payments"
-    if any(r.handler is wait for rs in design.scripts().values() for r in rs):
+    requests = [r for script in design.scripts().values() for r in script]
+    if any(r.handler in (wait, redis_clock.wait) and thaw(r.args) for r in requests):
         return "a clock"
     return None
 

@@ -160,18 +160,18 @@ COMPARED = None
 # The numbers of each exercise's scenarios, by what keeps them out of the comparison.
 SCENARIOS = {
     "accept-one-ride": {COMPARED: range(17)},
-    "bid-and-close": {COMPARED: range(20)},
+    "bid-and-close": {COMPARED: range(21)},
     "build-a-redis-lock": {COMPARED: range(6)},
     "buy-with-credit": {COMPARED: range(6)},
     "claim-a-run": {
         COMPARED: [4, 5, 6, 10, 12, 13, 14, 15, 16, 17, 19],
         CLOCK: [0, 1, 2, 3, 7, 8, 9, 11, 18],
     },
-    "fan-out-and-delete": {SIMULATED: range(9)},
-    "limit-the-api": {COMPARED: range(7)},
-    "limit-the-guesses": {COMPARED: range(5)},
-    "merge-celebrity-posts": {COMPARED: range(7)},
-    "merge-read-markers": {COMPARED: range(7)},
+    "fan-out-and-delete": {SIMULATED: range(12)},
+    "limit-the-api": {COMPARED: range(7), CLOCK: [7]},
+    "limit-the-guesses": {COMPARED: range(6)},
+    "merge-celebrity-posts": {COMPARED: range(9)},
+    "merge-read-markers": {COMPARED: range(8)},
     "move-money-once": {SIMULATED: range(20)},
     "pay-several-accounts": {COMPARED: range(9)},
     "read-on-any-device": {STANDBY: range(4)},
@@ -180,9 +180,9 @@ SCENARIOS = {
     "repair-a-ride": {COMPARED: range(6)},
     "save-with-a-merge": {COMPARED: range(10)},
     "sell-a-gift-card-once": {SIMULATED: range(15)},
-    "sell-a-seat": {SIMULATED: range(18)},
-    "sell-by-bank-transfer": {SIMULATED: range(13)},
-    "send-once-in-order": {COMPARED: range(12)},
+    "sell-a-seat": {SIMULATED: range(20)},
+    "sell-by-bank-transfer": {SIMULATED: range(14)},
+    "send-once-in-order": {COMPARED: range(13)},
     "top-up-by-webhook": {SIMULATED: range(4)},
 }
 # These send nothing to put in order.
@@ -191,7 +191,7 @@ EMPTY_STARTERS = ["accept-one-ride", "bid-and-close", "claim-a-run"]
 STOPPED_STARTERS = {
     "pay-several-accounts": [0, 1, 4, 6, 7, 8],
     "save-with-a-merge": [2, 6, 8],
-    "send-once-in-order": [5, 6, 7, 9, 10, 11],
+    "send-once-in-order": [5, 6, 7, 8, 10, 11, 12],
 }
 
 
