@@ -77,6 +77,7 @@ def test_a_reason_keeps_its_indentation():
 def test_a_url_is_one_link():
     url = "https://example.com/~ann/a_b_(c)?x=1&y=[2]"
     pages = exported({"reason": url}, {"tradeoff": f"(see {url}), and *more*"})
+    pages += exported({"reason": f"[{url}]"})
 
-    assert [page.a.text for page in pages] == [url, url]
+    assert [page.a.text for page in pages] == [url] * 3
     assert "), and *more*." in pages[1].text

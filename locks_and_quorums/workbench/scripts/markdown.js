@@ -8,7 +8,7 @@ import { lineText, linesOf } from "./row-text.js";
 export const escapeMarkdown = (text) => text.replace(/[\\`*_[\]<&~$]/g, "\\$&");
 
 // Punctuation after a URL belongs to the sentence, as does a bracket that it didn't open.
-const URL_IN_TEXT = /(https?:\/\/(?:[^\s<>()]|\([^\s<>()]*\))+(?<![.,;:!?"'”’]))/;
+const URL_IN_TEXT = /(https?:\/\/(?:[^\s<>()[\]]|[([][^\s<>()[\]]*[)\]])+(?<![.,;:!?"'”’]))/;
 
 /**
  * An escape would end a bare URL's link early, and nothing is markup between angle brackets.
