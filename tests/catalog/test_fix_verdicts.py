@@ -99,7 +99,7 @@ def test_every_sentence_is_true_of_a_random_run(name):
             if each["kind"] == "fix" and is_won:
                 assert re.search(FIX_AT_WORK[name], each["story"]), each
             elif each["kind"] == "fix" and is_lost:
-                assert re.search(r"the failure\. \w", said), "it needs a hint"
+                assert re.search(r"to try it\. \w", said), "it needs a hint"
             elif is_lost:
                 assert re.search(r"out of reach\. \w.*\. Go back", said), each
                 assert NO_WAY_LEFT not in said, each

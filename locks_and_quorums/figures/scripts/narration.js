@@ -16,7 +16,7 @@ export function progressLabel({ stage, path, shortest, detour }) {
 
 // Returns the note for a run that is over, one way or the other.
 export function outcomeNote({ stage, completed, violation, detour, deadEnd }) {
-  if (detour && stage.kind === "fix") return narrationNote("wait", "There’s nothing left for the fix to prevent.", `Go back ${movesPhrase(detour)} to see it stop the failure.`, stage.hint);
+  if (detour && stage.kind === "fix") return narrationNote("wait", "The case that this fix is for is now out of reach.", `Go back ${movesPhrase(detour)} to try it.`, stage.hint);
   if (detour) return narrationNote("wait", "The goal is now out of reach.", deadEnd, `Go back ${movesPhrase(detour)} and try something else.`);
   if (!completed) return "";
   if (stage.kind === "fix") return narrationNote("good", stage.title === "Try the fix" ? "The fix holds." : "No run breaks it.", stage.conclusion, stage.coverage);

@@ -69,8 +69,7 @@ def opener() -> Simulation:
             goal="The holder now renews its lease. Try a slow job again.",
             intro="While a client is working, a background thread resets the expiry "
             "every 10 seconds.",
-            hint="Let the holder work for 30 seconds, and then try to acquire the "
-            "lock.",
+            hint="Let the holder work for 30 seconds before it finishes.",
             conclusion="Renewal protects a slow job, as long as the renewals arrive.",
             decisive=_outlasts_the_lease,
             bounds="two clients whose renewals always arrive on time",
