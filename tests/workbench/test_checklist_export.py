@@ -75,7 +75,7 @@ def test_a_reason_keeps_its_indentation():
 
 
 def test_a_url_is_one_link():
-    url = "https://example.com/~ann/a_b_(c)?x=1&y=[2]"
+    url = "https://example.com/~ann/a_b_(c)?x=1&y=[2]&q=rate(total[5m])"
     pages = exported({"reason": url}, {"tradeoff": f"(see {url}), and *more*"})
     pages += exported({"reason": f"[{url}]"})
 

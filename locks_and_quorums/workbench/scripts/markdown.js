@@ -7,8 +7,15 @@ import { lineText, linesOf } from "./row-text.js";
 /** @type {(text: string) => string} */
 export const escapeMarkdown = (text) => text.replace(/[\\`*_[\]<&~$]/g, "\\$&");
 
+/**
+ * A character of a URL, or brackets around such parts, as in `rate(total[5m])`.
+ * @type {(depth: number) => string}
+ */
+const urlPart = (depth) =>
+  depth ? `(?:${urlPart(0)}|[([]${urlPart(depth - 1)}*[)\\]])` : "[^\\s<>()[\\]]";
+
 // Punctuation after a URL belongs to the sentence, as does a bracket that it didn't open.
-const URL_IN_TEXT = /(https?:\/\/(?:[^\s<>()[\]]|[([][^\s<>()[\]]*[)\]])+(?<![.,;:!?"'”’]))/;
+const URL_IN_TEXT = new RegExp(`(https?://${urlPart(8)}+(?<![.,;:!?"'”’]))`);
 
 /**
  * An escape would end a bare URL's link early, and nothing is markup between angle brackets.
