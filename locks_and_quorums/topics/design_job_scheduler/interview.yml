@@ -115,7 +115,7 @@ key_points:
       Your drawing shows where jobs are stored, what notices that they're due and what
       executes them, and its labeled arrows follow one run to its result.
     level: mid
-    teaches: design-job-scheduler#whiteboard-answer
+    teaches: design-job-scheduler#step-2-separate-scheduling-from-executing
     formerly: design-ticket-booking
     since: fa9621c1
   - id: api
@@ -146,31 +146,36 @@ key_points:
       A run is stored separately from its job, with a unique key on the job and the
       scheduled time, so two schedulers can't both create it.
     level: mid
-    teaches: idempotency-and-queues#idempotent-endpoint
+    teaches: design-job-scheduler#step-2-separate-scheduling-from-executing
+    formerly: idempotency-and-queues
   - id: atomic-claim
     point: >-
       A worker claims a run in one atomic step, such as a conditional update or `FOR
       UPDATE SKIP LOCKED`, or receives it from a queue that does the same.
     level: mid
-    teaches: pessimistic-locking#for-update-readers
+    teaches: design-job-scheduler#three-ways-to-claim-a-run
+    formerly: pessimistic-locking
   - id: lease
     point: >-
       A claim is a lease that the worker renews, so a dead worker's run goes to another
       worker.
     level: mid
-    teaches: distributed-locks#lock-time-is-up
+    teaches: design-job-scheduler#step-2-separate-scheduling-from-executing
+    formerly: distributed-locks
   - id: idempotent-jobs
     point: >-
       Execution is at least once, so a job's side effects use an idempotency key that
       stays the same across a run's attempts.
     level: mid
-    teaches: checkout-across-services#checkout-keys
+    teaches: design-job-scheduler#step-3-make-a-second-attempt-harmless
+    formerly: checkout-across-services
   - id: limited-attempts
     point: >-
       After a limited number of attempts, including any that killed their worker, a run is
       set aside and its owner is alerted.
     level: mid
-    teaches: idempotency-and-queues#queue-poison
+    teaches: design-job-scheduler#step-2-separate-scheduling-from-executing
+    formerly: idempotency-and-queues
   - id: drawn-recovery
     point: >-
       Your drawing includes what recovers from a failure: the standbys, more than one
@@ -184,13 +189,15 @@ key_points:
       Creating a run and advancing its schedule commit together, so a crash between them
       can't lose a run.
     level: senior
-    teaches: checkout-across-services#checkout-dual
+    teaches: design-job-scheduler#operations-and-schema
+    formerly: checkout-across-services
   - id: no-lost-enqueue
     point: >-
       If there's a queue, a crash before enqueueing can't lose the run, because an outbox
       or a sweep sends it later. Workers that poll the table also meet this point.
     level: senior
-    teaches: checkout-across-services#checkout-outbox
+    teaches: design-job-scheduler#what-else-you-may-be-asked
+    formerly: checkout-across-services
   - id: fenced-result
     point: >-
       A worker that was paused can't overwrite its successor's result, because the
@@ -202,4 +209,5 @@ key_points:
       Runs and claims are replicated synchronously, with a spare standby, so a failover
       can't forget a job or reuse an attempt number.
     level: senior
-    teaches: single-leader#leader-repair
+    teaches: design-job-scheduler#step-4-survive-a-failover
+    formerly: single-leader

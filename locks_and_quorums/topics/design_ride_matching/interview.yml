@@ -124,7 +124,7 @@ key_points:
       Your drawing shows the riders, drivers, services and stores, and its labeled
       arrows follow a ride from the request to an offer on the driver's phone.
     level: mid
-    teaches: design-ride-matching#whiteboard-answer
+    teaches: design-ride-matching#step-3-keep-the-timer-in-the-database
     formerly: design-ticket-booking
     since: fa9621c1
   - id: api
@@ -156,19 +156,22 @@ key_points:
       You wrote down both invariants: a ride has at most one driver, and a driver has at
       most one ride at a time.
     level: mid
-    teaches: race-conditions#race-definition
+    teaches: design-ride-matching#whiteboard-answer
+    formerly: race-conditions
   - id: stale-locations
     point: >-
       Locations go to a separate, eventually consistent geospatial index that can afford
       to lose writes.
     level: mid
-    teaches: consistency-levels#levels-choose
+    teaches: design-ride-matching#step-2-find-nearby-drivers-with-a-geospatial-index
+    formerly: consistency-levels
   - id: atomic-assignment
     point: >-
       The index only suggests candidates, and a conditional write, row lock or unique
       constraint on a primary assigns the driver.
     level: mid
-    teaches: consistency-levels#levels-repair
+    teaches: design-ride-matching#step-4-accept-a-ride-across-two-databases
+    formerly: consistency-levels
   - id: idempotent-requests
     point: >-
       Requesting and accepting are safe to retry, and a driver whose response was lost is
@@ -180,7 +183,8 @@ key_points:
       Accepting and expiring are conditional writes to the same row, so only one of them
       succeeds.
     level: mid
-    teaches: atomic-updates#decide-one-statement
+    teaches: design-ride-matching#ride-accepting
+    formerly: atomic-updates
   - id: drawn-recovery
     point: >-
       Your drawing includes what recovers from a failure: the standbys, and whatever
@@ -194,20 +198,23 @@ key_points:
       An offer's deadline is stored durably, so another server moves the ride along if
       the first one crashes.
     level: senior
-    teaches: checkout-across-services#going-further-orchestration-or-choreography
+    teaches: design-ride-matching#step-3-keep-the-timer-in-the-database
+    formerly: checkout-across-services
   - id: two-databases
     point: >-
       You said which write decides the match when the driver and the ride are in
       different databases, and what recovers from a crash between the two.
     level: senior
-    teaches: two-phase-commit#commit-alternatives
+    teaches: design-ride-matching#step-4-accept-a-ride-across-two-databases
+    formerly: two-phase-commit
   - id: no-lease-alone
     point: >-
       Neither invariant rests only on a lock with a time to live, which can expire while
       its holder is paused. It's fine to use one to skip a driver who already has an
       offer.
     level: senior
-    teaches: distributed-locks#lock-time-is-up
+    teaches: design-ride-matching#the-two-minute-answer
+    formerly: distributed-locks
   - id: durable-match
     point: A match is acknowledged, even to a retry, only once it would survive a failover.
     level: senior

@@ -206,5 +206,6 @@ def test_a_mock_interview_is_answered_and_scored_with_its_answer_covered(reader)
     answer.locator(".jp-showHiddenCellsButton").click()
     expect(diagram).to_be_visible()
 
-    reader.cell("mock_interview(").locator(".mock-point a").last.click()
-    reader.wait_for(mock.INTERVIEW.key_points[-1]["teaches"].split("#")[0])
+    points = reader.cell("mock_interview(").locator(".mock-point")
+    points.filter(has_text="would survive a failover").locator("a").click()
+    reader.wait_for("single-leader")
