@@ -19,14 +19,21 @@ ANSWERS = """\
 The chart and the table update as you answer more questions. `progress()` returns a \
 pandas DataFrame, so you can filter it however you like."""
 ANSWERS_CODE = """\
+import pandas
+
 from locks_and_quorums.quiz import progress, progress_chart
+
+# Show each answer in full, and don't read its dollar signs as math.
+pandas.options.display.max_colwidth = None
+pandas.options.display.html.use_mathjax = False
 
 
 @course_kernel.rerun_on_answers
 def report():
     progress_chart()
     answered = progress().query("answered")
-    display(answered.query("when != 'before'"))
+    scored = answered.query("when != 'before'").set_index("question")
+    display(scored[["topic", "answer", "right", "tries"]])
     print("Predictions made:", sum(answered["when"] == "before"))"""
 QUIZ_RESULTS = """\
 When you finish, the next cell charts your score by section. `attempt.results()` \

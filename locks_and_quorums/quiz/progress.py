@@ -4,6 +4,8 @@ In a running notebook, on Binder or on one's own machine, Python can read the an
 of that session: `progress()` gives them as a table, `progress_chart()` as a picture.
 """
 
+from .question import Question
+
 ANSWERS = {}  # question id -> what the page told last
 
 
@@ -12,17 +14,28 @@ def record(answer):
     ANSWERS[answer["id"]] = answer
 
 
+def _answer_text(question: Question, answer: list[str]) -> str:
+    """Return the chosen options or ordered items in words. A number stays as it is."""
+    from .text import plain
+
+    options, _ = question.asks()
+    texts = {option.key: plain(option.text) for option in options}
+    return "; ".join(texts.get(key, key) for key in answer)
+
+
 def progress(folder=None):
     """Table of all questions and one's own answers, as a pandas DataFrame.
 
-    Columns: question, section, when ("before" is a bet and has no score), answered,
-    tries (a count), right, and answer as it was given.
+    Columns: question, section, topic, when ("before" is a bet and has no score),
+    answered, tries (a count), right, and the text of the answer that was given.
     """
     import pandas
 
     from .course import open_course
+    from .study.catalog import topic_titles
 
     course = open_course(folder)
+    topics = topic_titles(course)
     rows = []
     for question in course.questions.values():
         state = ANSWERS.get(question.id, {})
@@ -30,11 +43,12 @@ def progress(folder=None):
             {
                 "question": question.id,
                 "section": question.id[0],
+                "topic": topics[question.id],
                 "when": question.when,
                 "answered": bool(state.get("tries") or state.get("credited")),
                 "tries": state.get("tries", 0),
                 "right": bool(state.get("right") or state.get("credited")),
-                "answer": ", ".join(state.get("answer", [])),
+                "answer": _answer_text(question, state.get("answer", [])),
             }
         )
     return pandas.DataFrame(rows)

@@ -87,7 +87,8 @@ def test_an_answer_of_the_widget_reaches_progress():
 
     row = progress(SOUND).set_index("question").loc["A1"]
     assert (row["answered"], row["tries"], row["right"]) == (True, 2, True)
-    assert row["answer"] == "order"
+    assert row["answer"] == "The second write rests on an old read"
+    assert row["topic"] == "Two cooks & one tin"
 
 
 def test_the_chart_shows_the_table_without_the_bets(monkeypatch):
