@@ -122,7 +122,10 @@ function studyFor(reader, day) {
   const leftOut = plan.leftOut.map((task) => rowOf({ task }));
   const isShort = leftOut.some(({ kind }) => kind === "section");
   const more = { ...kindsByDay(plan), ...(isShort && missesLeftOut(plan)) };
-  return { rows, tomorrow, leftOut, counts, failed: reader.failed, ...more };
+  const later = plan.later.flatMap(({ items }) =>
+    items.flatMap(({ task }) => (task?.misses?.length ? task.page : [])),
+  );
+  return { rows, tomorrow, later, leftOut, counts, failed: reader.failed, ...more };
 }
 
 function setDate(days) {

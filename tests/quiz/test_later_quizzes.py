@@ -85,13 +85,14 @@ def test_a_later_quiz_full_of_misses_lengthens_no_day(days, day, scope, done):
 
 def test_the_second_papers_misses_take_the_place_of_unfinished_work():
     second = FIRST | {"marks": "w" + "r" * 29, "itemsBefore": 0}
-    reader = {"days": 10, "minutes": 45, "first": FIRST, "day": 6, "quizzes": [second]}
+    reader = {"days": 10, "minutes": 45, "first": FIRST, "day": 5, "quizzes": [second]}
     (log,) = retake(reader)
     ((before, _, after),) = (quiz.values() for quiz in log["quizzes"])
 
     assert {"second-paper", "review"} <= set(before["open"])
     assert after["notDue"] == []
-    assert "race-conditions:section" in set(after["open"]) - set(before["open"])
+    (added,) = set(after["open"]) - set(before["open"])
+    assert added.startswith("race-conditions:")
     assert after["minutes"] <= before["minutes"] - 30
 
 

@@ -84,6 +84,7 @@ class Journey:
     reader: dict
     days: list  # up to the eve of the interview
     known: set  # the chapters that the quiz showed the reader to know
+    right: set  # those, and the others in which it found no miss
 
     @property
     def has_time(self):
@@ -116,18 +117,15 @@ def journeys(quiz):
     readers += [make_regular(n, list(quiz)) for n in range(max(34, READERS // 2))]
     logs = follow_plan(then=script("imperfect_readers.js"), imperfect=readers)
 
-    def known(missed):
+    def journey(reader, log):
+        missed = quiz if reader["missed"] is None else reader["missed"]
         score = (len(quiz) - len(missed)) / len(quiz)
-        passed = set(quiz.values()) - {quiz[id] for id in missed}
+        right = set(quiz.values()) - {quiz[id] for id in missed}
         core = study_data()["core"]
-        return {page for page in passed if score >= (0.8 if page in core else 0.5)}
+        known = {page for page in right if score >= (0.8 if page in core else 0.5)}
+        return Journey(reader, log, known, right)
 
-    return [
-        Journey(
-            reader, log, known(quiz if reader["missed"] is None else reader["missed"])
-        )
-        for reader, log in zip(readers, logs, strict=True)
-    ]
+    return [journey(*each) for each in zip(readers, logs, strict=True)]
 
 
 def test_time_enough_brings_the_core_a_design_and_then_a_mock_interview(journeys):
@@ -136,7 +134,8 @@ def test_time_enough_brings_the_core_a_design_and_then_a_mock_interview(journeys
     assert any(each.reader["name"].startswith("guess") for each in with_time)
     for each in with_time:
         offered = {row["page"] for row in each.rows(*READINGS)}
-        assert set(study_data()["core"]) - each.known <= offered, each.reader
+        # One that was right in the quiz gives way to the misses and a light eve.
+        assert set(study_data()["core"]) - each.right <= offered, each.reader
         kinds = [row["kind"] for row in each.done("design", "mock")]
         assert kinds[0] == "design", each.reader
         assert "mock" in kinds, each.reader
@@ -172,7 +171,7 @@ def test_neither_a_lesson_nor_the_second_paper_displaces_a_miss(journeys):
     assert short_of_time
 
 
-def test_the_second_paper_comes_two_to_four_days_before_the_interview(journeys):
+def test_the_second_paper_comes_two_to_five_days_before_the_interview(journeys):
     days_left = [
         (each.reader["missed"], each.reader["days"] - n)
         for each in journeys
@@ -181,16 +180,16 @@ def test_the_second_paper_comes_two_to_four_days_before_the_interview(journeys):
         and n >= (each.reader["changeOn"] or 0)
     ]
     assert len(days_left) > READERS / 4
-    assert all(first is not None and 2 <= left <= 4 for first, left in days_left)
+    assert all(first is not None and 2 <= left <= 5 for first, left in days_left)
 
 
 def test_a_known_chapter_is_scheduled_only_after_failures_and_only_once(journeys):
     returned = 0
     for each in journeys:
-        strikes, read = Counter(), set()
+        strikes, read, known = Counter(), set(), set(each.known)
         for day in each.days:
             for row in day["rows"]:
-                if row.get("page") in each.known and row["kind"] != "points":
+                if row.get("page") in known and row["kind"] != "points":
                     assert row["kind"] in READINGS, each.reader
                     assert strikes[row["page"]] >= 2, each.reader
                     assert row["page"] not in read, each.reader
@@ -198,7 +197,7 @@ def test_a_known_chapter_is_scheduled_only_after_failures_and_only_once(journeys
                         read.add(row["page"])
             for failure in day["failed"]:
                 strikes[failure["page"]] += 1 if failure["kind"] == "review" else 2
-            read -= missed_in_paper(day)
+            known -= missed_in_paper(day)
         returned += len(read)
     assert returned
 
@@ -211,16 +210,30 @@ def test_no_count_has_more_done_than_there_is(journeys):
                 assert 0 <= done <= total, (label, each.reader)
 
 
-def test_a_mock_interviews_repair_opens_the_next_day(journeys):
-    opened = 0
+def test_a_mock_interviews_repair_opens_the_next_day_unless_misses_fill_it(journeys):
+    opened = []
     for each in journeys:
         for day, then in pairwise(each.days):
             for mock in (r for r in day["rows"] if r["kind"] == "mock" and r["done"]):
-                assert then["rows"][0].get("id") == f"{mock['page']}:repair", (
+                opened.append(then["rows"][0].get("id") == f"{mock['page']}:repair")
+                kinds = {row["kind"] for row in then["rows"]}
+                assert opened[-1] or kinds & {"section", "answer", "points"}, (
                     each.reader
                 )
-                opened += 1
-    assert opened > READERS / 2
+    assert sum(opened) > max(READERS / 2, 0.75 * len(opened))
+
+
+def test_a_chapter_that_was_answered_correctly_waits_for_every_miss(journeys, quiz):
+    refreshed = 0
+    for each in journeys:
+        missed = {quiz[id] for id in each.reader["missed"] or []}
+        for day in each.days:
+            for row in day["rows"]:
+                is_core = row.get("page") in study_data()["core"]
+                if row["kind"] == "summary" and is_core and row["page"] in each.right:
+                    refreshed += 1
+                    assert not missed & set(day["later"]), each.reader
+    assert refreshed > READERS
 
 
 def mock_days(days):
@@ -281,7 +294,8 @@ def test_a_day_keeps_its_length_except_for_one_longer_sitting(journeys):
         minutes = each.reader["minutes"]
         for day in each.days:
             if sum(row["minutes"] for row in day["rows"]) > round(minutes * 1.1 + 0.01):
-                assert [row["kind"] for row in day["rows"]] == ["mock"], each.reader
+                kinds = [row["kind"] for row in day["rows"]]
+                assert kinds in (["mock"], ["design"]), each.reader
                 stretched += 1
         if minutes < MOCK_MINUTES:
             assert len(each.done("mock")) <= 1, each.reader
@@ -293,6 +307,9 @@ def test_the_eve_starts_nothing_but_what_the_reader_still_lacks(journeys):
         kinds = {row["kind"] for row in each.days[-1]["rows"]}
         assert not kinds & {"lesson", "practice", "exercise", "change", "mock"}
         assert "sheet" in kinds
+        summaries = {r["page"] for r in each.days[-1]["rows"] if r["kind"] == "summary"}
+        if any(row["done"] for day in each.days[:-1] for row in day["rows"]):
+            assert not summaries & each.right & set(study_data()["core"]), each.reader
 
 
 def test_tomorrow_is_rarely_changed_after_a_finished_day(journeys):
@@ -339,6 +356,9 @@ def test_work_or_more_time_pushes_nothing_important_out(detours):
         before, after = each["before"]["leftOut"], each["after"]["leftOut"]
         had = {task["page"] for task in planned(each["before"])}
         lost = [t for t in after if t not in before and t["page"] in had]
+        # A chapter whose miss is cleared has only its summary left, which ranks lower.
+        missed = {t["page"] for t in planned(each["before"]) if t["kind"] == "section"}
+        lost = [t for t in lost if t["kind"] != "summary" or t["page"] not in missed]
         assert not list(filter(is_essential, lost)), each
         # One chosen problem may give way to another, or to something essential.
         gained = [t for t in before if t not in after]

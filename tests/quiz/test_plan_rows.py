@@ -54,3 +54,70 @@ def test_the_advice_says_what_one_more_mock_interview_would_take():
 
     assert counts == [2, 1]
     assert "One would fit at 1 hr a day" in " ".join(line.split())
+
+
+def test_what_wont_fit_names_topics_and_lists_a_mocks_points_apart():
+    [lines] = after_the_quiz("""
+        STEPS.score("design-ride-matching", 0);
+        save("setting", "minutes-per-day", { at: 1, value: "10" });
+        setDate(2);
+        console.log(JSON.stringify(whatWontFit(catalog, currentPlan(catalog)).lines));
+    """)
+
+    (topics,) = [line for line in lines if "topics you missed" in line]
+    assert "“Last write wins”" in topics
+    assert "Idempotency" not in topics
+    assert any("mock interview: ride matching" in line for line in lines)
+
+
+def test_a_lessons_questions_add_no_row_until_a_setting_could_have_replaced_one():
+    before, after = after_the_quiz("""
+        setDate(30);
+        setClock(1, 10);
+        const { task } = currentPlan(catalog).today.find(({ task }) => task);
+        const kinds = () => currentPlan(catalog).today.flatMap((item) =>
+          (item.task?.page === task.page ? item.task.kind : []));
+        STEPS.questions(task.page);
+        console.log(JSON.stringify(kinds()));
+        setClock(1, 11);
+        setDate(29);
+        console.log(JSON.stringify(kinds()));""")
+
+    assert before == ["lesson"]
+    assert after == ["lesson", "section"]
+
+
+@pytest.mark.parametrize("day", [1, 3, 5])
+def test_the_days_ahead_show_when_a_topic_that_was_failed_aloud_comes_back(day):
+    [(foreseen, real)] = after_the_quiz(f"""
+        Object.assign(input.ann, {{ name: "Ann", effort: Array(9).fill(1) }});
+        Object.assign(input.ann, {{ wrong: 0, wrongAloud: 0, covered: 1 }});
+        for (let day = 0; day <= {day}; day++) studyFor(input.ann, day);
+        setClock({day}, 12);
+        const failed = {{ covered: 1, total: 4, passed: false, text: "" }};
+        append("interview", "A4", "attempts", failed);
+        const names = (items) => items.map(({{ task, topics }}) => task?.id ?? topics);
+        const foreseen = names(currentPlan(catalog).later[0].items);
+        setClock({day + 1}, 10);
+        console.log(JSON.stringify([foreseen, names(currentPlan(catalog).today)]));""")
+
+    assert foreseen == real
+
+
+@pytest.mark.parametrize("minutes", [30, 45])
+def test_without_a_date_the_days_ahead_name_the_next_days_misses(minutes):
+    days = after_the_quiz(f"""
+        Object.assign(input.ann, {{ name: "Ann", effort: Array(9).fill(1) }});
+        Object.assign(input.ann, {{ wrong: 0, wrongAloud: 0, covered: 1 }});
+        save("setting", "interview-date", {{ at: 2, value: "" }});
+        save("setting", "minutes-per-day", {{ at: 2, value: "{minutes}" }});
+        const ids = (items) => items.flatMap(({{ task }}) => task?.id ?? []);
+        for (let day = 0; day < 3; day++) {{
+          studyFor(input.ann, day);
+          const foreseen = ids(currentPlan(catalog).later[0].items);
+          setClock(day + 1, 10);
+          console.log(JSON.stringify([foreseen, ids(currentPlan(catalog).today)]));
+        }}""")
+
+    assert all(real for _, real in days)
+    assert [foreseen for foreseen, _ in days] == [real for _, real in days]
