@@ -27,6 +27,7 @@ import { actionRow, el } from "./ui.js";
  * @property {(anchor?: string) => number} placeOf Its rank, from the top.
  * @property {(id: string) => string} questionHref
  * @property {string} [simulationHref]
+ * @property {string} [anchorBelow] That of the passage under the note.
  */
 
 /** @type {(step: Step) => unknown[]} */
@@ -44,9 +45,10 @@ export const answerStep = (topic, href) => ({
 });
 
 /** @type {(places: Places, anchor: string | undefined, name: string) => Step} */
-const readingStep = ({ hrefOf }, anchor, name) => ({
+const readingStep = ({ hrefOf, anchorBelow }, anchor, name) => ({
   href: hrefOf(anchor),
   text: `Read ${name}`,
+  rest: anchor && anchor === anchorBelow ? " (just below)" : "",
 });
 
 /** @type {(places: Places) => Step} */
