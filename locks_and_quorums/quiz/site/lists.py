@@ -123,7 +123,9 @@ class ProgressFileDirective(SphinxDirective):
             '<div class="st-app" data-progress-file></div>'
             '<p class="sc-count" data-where="in the whole course" '
             'data-over="the course" '
-            'data-also=", including quizzes and interview practice"></p>'
+            'data-also=", including quizzes and interview practice. Your code, '
+            "simulation results and settings stay. So do your mock interviews, and "
+            'your plan will follow them up again"></p>'
         )
         return [nodes.raw("", html, format="html")]
 

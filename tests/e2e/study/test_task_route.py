@@ -26,7 +26,7 @@ def candidate(device, server):
     candidate = Candidate(device, server)
     candidate.set_day(0)
     candidate.open("progress").save(quiz_misses(["B2q"], time_of(0)))
-    candidate.set_plan(day=2, minutes=45)
+    candidate.set_plan(day=5, minutes=45)
     candidate.spend_a_minute()
     return candidate
 
@@ -68,6 +68,50 @@ def test_a_section_leads_from_the_simulation_to_the_next_task(candidate, is_righ
     expect(end.get_by_role("checkbox")).to_be_checked()
     expect(end.get_by_text("still a weak topic")).to_have_count(0 if is_right else 1)
     expect(end.locator(".st-primary")).to_have_count(1)
+
+
+def test_answer_a_question_turns_the_card_back_to_it(candidate):
+    page = open_task(candidate, "quorums")
+    button = page.get_by_role("link", name="Answer a question")
+    id = button.get_attribute("href").removeprefix("#question-")
+    form = page.locator(f"form[data-question={id}]")
+    press_at("middle", button)
+    press_at("middle", page.locator(".sc-deck-bar button:visible").last)
+    expect(form).to_be_hidden()
+
+    press_at("middle", button)
+    expect(form).to_be_in_viewport()
+
+
+def test_a_miss_without_time_has_its_route_which_says_what_is_just_below(candidate):
+    candidate.set_plan(day=0)
+    address = COURSE.find("B2q").section.replace("#", ".html#")
+    book = f"{candidate.server}/book"
+    candidate.page.goto(f"{book}/{address}", referer=f"{book}/progress.html")
+
+    note = candidate.page.locator(".st-plan-note")
+    expect(note).to_contain_text("no time for this")
+    below = note.locator("li", has_text="(just below)").locator("a")
+    expect(below).to_have_attribute("href", address)
+
+
+def test_after_midnight_today_is_listed_once(candidate):
+    candidate.set_day(0.52)  # 00:29
+    ahead = candidate.page.locator(".st-ahead li").first
+
+    expect(candidate.open("progress").title.first).to_have_text("Tonight")
+    expect(ahead).to_contain_text("Today, from 4 a.m.")
+
+
+def test_a_failed_answer_comes_back_when_the_plan_says(candidate):
+    candidate.follow_today()
+    page = candidate.open("interview-practice").page
+    page.locator('[href="#practice-B2"]').click()
+    candidate.press("key points", "Save")
+    expect(page.locator(".st-result")).to_contain_text("will come back tomorrow")
+
+    candidate.set_day(1)
+    assert "#practice-B2" in str(candidate.open("progress").today())
 
 
 def test_a_summary_is_checked_off_below_the_interview_answer(candidate):

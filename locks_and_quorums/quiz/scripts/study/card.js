@@ -28,6 +28,7 @@ export function openCard(question, answer, onEnter, guessed = false) {
   const form = createCard(question, onEnter);
   kindOf(form).start?.(form);
   kindOf(form).draw(form, { answer, tries: 0 }, false);
+  if (form.dataset.type === "multiple") form.querySelector("legend").append(el("span.st-muted", " Select all that apply."));
   form.querySelector("fieldset").after(el("label.st-check.st-guess", el("input", { type: "checkbox", checked: guessed }), "I guessed"));
   form.addEventListener("input", () => {
     form.querySelector(".sc-verdict").textContent = "";

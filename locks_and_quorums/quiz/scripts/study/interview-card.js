@@ -11,7 +11,7 @@ export const lastAttempt = (topic) => readRecord("interview", topic.id)?.attempt
  */
 export const failedAloud = (topic) => lastAttempt(topic)?.passed === false;
 
-// Logs an attempt, and returns a function that takes it back and restores its draft.
+// Logs an attempt, and returns a function that takes it back.
 export function recordInterview(topic, result) {
   const attempt = { ...stamp(), ...result };
   updateRecord("interview", topic.id, ({ attempts, draft }) => ({
@@ -19,10 +19,7 @@ export function recordInterview(topic, result) {
     attempts: [...attempts, attempt],
     draft: draft === result.text ? "" : draft, // another tab may have a different one
   }));
-  return () => updateRecord("interview", topic.id, ({ attempts, draft }) => ({
-    attempts: attempts.filter(({ id }) => id !== attempt.id),
-    draft: draft || result.text,
-  }));
+  return () => updateRecord("interview", topic.id, ({ attempts }) => ({ attempts: attempts.filter(({ id }) => id !== attempt.id) }));
 }
 
 /** @type {(result: {covered: number, total: number, passed: boolean}, more?: string | false) => HTMLElement} */
@@ -31,7 +28,7 @@ export const strongAnswer = ({ say }) => [el("h3", "A strong answer"), el("p.st-
 export const writtenAnswer = (text) => text.trim() && [el("h3", "Your answer"), el("p.st-written", text)];
 export const askedLine = ({ asked }) => el("p.st-asked", el("q", { innerHTML: asked }));
 
-function assessment(topic, interview, text, onScored) {
+export function assessment(topic, interview, text, onScored) {
   const total = interview.points.length;
   const needed = Math.ceil(total * 0.75);
   const previous = lastAttempt(topic)?.text;
@@ -46,7 +43,7 @@ function assessment(topic, interview, text, onScored) {
   };
   return [
     writtenAnswer(text),
-    previous && el("details", el("summary", "What you wrote last time"), el("p.st-written", previous)),
+    previous && previous !== text && el("details", el("summary", "What you wrote last time"), el("p.st-written", previous)),
     points,
     actionRow(primaryButton("Save and continue", save)),
   ];

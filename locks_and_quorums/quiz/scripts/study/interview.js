@@ -3,9 +3,11 @@
 
 import { onStoreChange } from "../../../browser/scripts/storage.js";
 import { plausibleTime } from "./clock.js";
-import { askedLine, failedAloud, interviewCard, lastAttempt, recordInterview, scoreLine, strongAnswer, writtenAnswer } from "./interview-card.js";
+import { dueName } from "./days.js";
+import { askedLine, assessment, failedAloud, interviewCard, lastAttempt, recordInterview, scoreLine, strongAnswer, writtenAnswer } from "./interview-card.js";
 import { nextInPlan } from "./plan-items.js";
 import { currentPlan } from "./plan-state.js";
+import { returnDay } from "./review-misses.js";
 import { scheduleOf } from "./schedule.js";
 import { actionRow, createStage, el, focusView, linkButton, listRow, meter, plainButton, primaryButton, sectionName, setChildren, textButton, viewTitle } from "./ui.js";
 
@@ -20,10 +22,16 @@ function topicList(catalog, topics) {
   });
 }
 
-function followUpView(interview, result) {
+/** @type {(catalog: object, plan: object, topic: {id: string}) => string} */
+function whenItReturns(catalog, plan, topic) {
+  const day = returnDay(catalog, plan, topic);
+  return day ? ` This topic will come back ${dueName(day)}.` : " This topic is on your weak list, but your plan has no room for it in the days ahead.";
+}
+
+function followUpView(interview, result, returns) {
   return [
     askedLine(interview),
-    scoreLine(result, !result.passed && " This topic will come back tomorrow."),
+    scoreLine(result, !result.passed && returns),
     writtenAnswer(result.text),
     strongAnswer(interview),
     el("h3", "Follow-up questions"),
@@ -68,21 +76,25 @@ export function startInterview(root, catalog) {
     const show = (title, ...content) => setChildren(stage, el("div.st-panel", el("div.st-heading", viewTitle(title), el("a", { href: "#topics" }, "All topics")), content));
     const item = spokenItem(currentPlan(catalog), topic);
     const position = item?.open.includes(topic.id) ? `${item.topics.length - item.open.length + 1} of ${item.topics.length}` : [...offered].indexOf(topic) + 1;
-    // The topic's name often gives the answer away, so it appears only afterward.
-    show(`Question ${position}`, interviewCard(topic, interview, (result) => {
+    function onScored(result) {
       const revert = recordInterview(topic, result);
-      const undo = () => {
-        revert();
-        drawTopic(topic);
+      // The score stands until another replaces it, because the reader has seen the answer.
+      const rescore = () => {
+        show(topic.title, askedLine(interview), assessment(topic, interview, result.text, (changed) => {
+          revert();
+          onScored(changed);
+        }));
         focusView(stage);
       };
       const plan = currentPlan(catalog);
       const endsItem = spokenItem(plan, topic)?.done;
-      show(topic.title, followUpView(interview, result), actionRow((endsItem ? plainButton : primaryButton)("Next question", next), linkButton("Read the chapter", catalog.pages[topic.page]?.href)));
-      stage.append(el("div.st-footer", textButton("Undo last answer", undo)));
+      show(topic.title, followUpView(interview, result, whenItReturns(catalog, plan, topic)), actionRow((endsItem ? plainButton : primaryButton)("Next question", next), linkButton("Read the chapter", catalog.pages[topic.page]?.href)));
+      stage.append(el("div.st-footer", textButton("Change your score", rescore)));
       if (endsItem) stage.append(el("div.st-panel.st-plan-next", nextInPlan(catalog, plan)));
       focusView(stage);
-    }, next));
+    }
+    // The topic's name often gives the answer away, so it appears only afterward.
+    show(`Question ${position}`, interviewCard(topic, interview, onScored, next));
   }
 
   const draw = () => (chosen() ? drawTopic(chosen()) : drawOverview());
