@@ -29,6 +29,7 @@ def test_the_list_has_no_gap_and_the_package_no_upper_bound():
 
     assert list(range(MINORS[0], MINORS[-1] + 1)) == MINORS
     assert project["requires-python"] == f">={TESTED_PYTHONS[0]}"
+    assert (ROOT / ".python-version").read_text("utf-8").strip() in TESTED_PYTHONS
     assert (3, MINORS[-1]) == python_version.NEWEST_TESTED
 
 
@@ -58,10 +59,10 @@ def test_one_job_tries_the_next_python():
 def test_the_readme_and_the_docs_name_the_listed_versions():
     pages = [*ROOT.glob("*.md"), *ROOT.glob("docs/**/*.md")]
     text = "".join(page.read_text("utf-8") for page in pages)
-    span = f"Python {TESTED_PYTHONS[0]} to {TESTED_PYTHONS[-1]}"
+    span = f"Python {' or '.join(TESTED_PYTHONS)}"
 
     assert span in (ROOT / "README.md").read_text("utf-8")
-    assert set(re.findall(r"Python 3\.\d+ to 3\.\d+", text)) == {span}
+    assert set(re.findall(r"Python 3\.\d+ (?:to|or) 3\.\d+", text)) == {span}
     assert set(re.findall(r"(?:python@|--python |=python)(3\.\d+)", text)) <= {
         *TESTED_PYTHONS
     }

@@ -30,7 +30,7 @@ from locks_and_quorums.website.serving import serve
 
 ROOT = Path(__file__).resolve().parent.parent
 LIGHTHOUSE = ROOT / "node_modules" / ".bin" / "lighthouse"
-RELEASE = "lighthouse@12"  # the last that runs on Node 20
+RELEASE = "lighthouse@13"
 LEAST = {"performance": 95, "accessibility": 100, "best-practices": 100, "seo": 100}
 # Until the first simulation is usable, and from a tap on it to the next frame.
 MOST_MS = {"usable ms": 2_500, "tap ms": 100}

@@ -3,7 +3,6 @@
 import os
 import signal
 import subprocess
-import time
 
 from locks_and_quorums.debugger import undebugged_children
 
@@ -82,23 +81,11 @@ class Process:
     def pause(self):
         """Stop every process where it stands (SIGSTOP): frozen, not gone."""
         guard.send(signal.SIGSTOP, [self.pid])
-        self._wait_until_stopped()
+        os.waitid(os.P_PID, self.pid, os.WSTOPPED | os.WEXITED | os.WNOWAIT)
         stopped = {self.pid}
         while new := self.processes() - stopped:
             guard.send(signal.SIGSTOP, new)
             stopped |= new
-
-    def _wait_until_stopped(self):
-        if hasattr(os, "waitid"):
-            os.waitid(os.P_PID, self.pid, os.WSTOPPED | os.WEXITED | os.WNOWAIT)
-            return
-        # macOS has no waitid before Python 3.13. waitpid is no substitute: it reports
-        # a stop only once, so pausing a paused server would hang.
-        import psutil
-
-        process = psutil.Process(self.pid)
-        while self.alive and process.status() != psutil.STATUS_STOPPED:
-            time.sleep(0.002)
 
     def resume(self):
         """Let every process go on (SIGCONT)."""

@@ -11,7 +11,7 @@ import subprocess
 import sys
 from pathlib import Path
 
-OLDEST = 18  # the first that Pyodide runs on
+OLDEST = 26
 
 
 def command(program):

@@ -45,15 +45,15 @@ def python_and_user():
     """Prefer Binder's Python. Root's own may be in a folder that others can't read."""
     user = NOBODY if os.geteuid() == 0 else {}
     version = (ROOT / "binder/runtime.txt").read_text("utf-8").strip().replace("-", "")
-    check = "import sys; sys.exit(sys.version_info < (3, 11))"
+    check = "import sys; sys.exit(sys.version_info < (3, 14))"
     on_path = [os.path.join(folder, version) for folder in os.get_exec_path()]
-    for python in (*on_path, os.path.realpath(sys.executable), "/usr/bin/python3"):
+    for python in (*on_path, os.path.realpath(sys.executable)):
         probe = subprocess.run(
             ["env", python, "-c", check], capture_output=True, **user
         )
         if probe.returncode == 0:
             return python, user
-    return do_without("the user nobody needs Python 3.11 or later")
+    return do_without("the user nobody needs Python 3.14 or later")
 
 
 def make_environment(python, folder):

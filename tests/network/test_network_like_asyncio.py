@@ -140,19 +140,9 @@ class InstantLoop(asyncio.SelectorEventLoop):
         return []
 
 
-async def wait_for_as_in_3_12(call, timeout):
-    """Python 3.11's starts a task, and can lose a cancellation."""
-    if timeout == 0:
-        return await asyncio.wait_for(call, timeout)
-    async with asyncio.timeout(timeout):
-        return await call
-
-
 def under_asyncio(steps):
     with asyncio.Runner(loop_factory=InstantLoop) as runner:
         lib = SimpleNamespace(**vars(asyncio), now=runner.get_loop().time)
-        if sys.version_info < (3, 12):
-            lib.wait_for = wait_for_as_in_3_12
         program = Program(lib)
         runner.run(program.main(steps))
         return list(program.log)

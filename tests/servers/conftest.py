@@ -210,15 +210,9 @@ def as_nobody(python):
         pytest.skip("already an ordinary user: every test here shows it")
     # The environment may lie where nobody can look, as under /root.
     options = {"user": "nobody", "group": "nogroup", "extra_groups": [], "cwd": "/"}
-    check = "import sys; sys.exit(sys.version_info < (3, 11))"
-    for program in (sys.executable, "/usr/bin/python3"):
-        try:
-            if not subprocess.run([program, "-c", check], **options).returncode:
-                break
-        except OSError:
-            continue
-    else:
-        missing("the user nobody has no Python 3.11 here: install python3")
+    program = os.path.realpath(sys.executable)
+    if subprocess.run(["env", program, "-c", ""], **options).returncode:
+        missing(f"the user nobody can't run {program}")
     with tempfile.TemporaryDirectory() as book:
         shutil.copytree(
             BOOK.parent / "locks_and_quorums",

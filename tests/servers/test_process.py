@@ -1,14 +1,11 @@
-"""Pausing a server works on platforms without os.waitid."""
-
-import os
+"""Pausing a server stops it, even if it is paused already."""
 
 import psutil
 
 from locks_and_quorums.servers.sandbox import Sandbox
 
 
-def test_pause_without_waitid(monkeypatch):
-    monkeypatch.delattr(os, "waitid", raising=False)
+def test_pause_twice():
     with Sandbox() as sandbox:
         server = sandbox.start("sleeper", ["sleep", "60"])
         for _ in range(2):  # Pausing a paused server must not hang.

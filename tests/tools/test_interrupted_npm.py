@@ -33,7 +33,7 @@ def test_the_next_make_finishes_the_job(tmp_path, name, stop):
     for file in "Makefile", "tools/setup.sh", "locks_and_quorums/website/node.py":
         shutil.copy(ROOT / file, tmp_path / file)
     (programs / "python").symlink_to(sys.executable)
-    for program, text in {"npm": NPM, "node": "#!/bin/sh\necho v20.0.0"}.items():
+    for program, text in {"npm": NPM, "node": "#!/bin/sh\necho v26.0.0"}.items():
         (programs / program).write_text(text)
         (programs / program).chmod(0o755)
     make = ["make", "-o", ".venv/book.stamp", "-o", ".venv/tests.stamp"]

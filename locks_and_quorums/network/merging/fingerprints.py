@@ -31,7 +31,7 @@ from .names import BACK_DOORS, names_in
 from .sets import parts_of_set
 
 # Those whose frames and bytecode it has been compared with the full search on.
-PYTHONS = [(3, minor) for minor in range(11, 16)]
+PYTHONS = [(3, 14), (3, 15)]
 WITH_CODE = (types.FunctionType, types.CoroutineType)
 PLAIN = {int, str, bytes, type(None), types.CodeType}
 ITERATORS = (enumerate, filter, map, reversed, zip, attrgetter, itemgetter)

@@ -48,8 +48,6 @@ def can_return(client: object) -> bool:
 @lru_cache(maxsize=64)
 def _returns_a_value(code: CodeType) -> bool:
     for before, each in pairwise(dis.get_instructions(code)):
-        if each.opname == "RETURN_CONST" and each.argval is not None:  # Python 3.12
-            return True
         is_none = before.argrepr == "None"  # the instruction's name varies
         if each.opname == "RETURN_VALUE" and (each.is_jump_target or not is_none):
             return True

@@ -19,9 +19,6 @@ from locks_and_quorums.simulator.search import positions, state
 from locks_and_quorums.simulator.search.state import freeze
 from locks_and_quorums.simulator.search.unknown import differ
 
-# Python 3.12 and 3.13 warn that itertools objects will no longer be picklable.
-pytestmark = pytest.mark.filterwarnings("ignore:Pickle, copy:DeprecationWarning")
-
 # Their items are all alike, so that only the position tells two rounds apart.
 ITEMS = ["(1, 1)", "[1] * 2", "'aa'", "b'aa'", "(1 for _ in 'aa')", "repeat(1, 2)"]
 STEPS = [
