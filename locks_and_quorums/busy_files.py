@@ -7,15 +7,13 @@ clients open each one for a moment after it changes. Nothing says when they're d
 import sys
 import time
 from collections.abc import Callable
-from typing import TypeVar
 
 # Elsewhere an open file can be replaced, so a refusal is final.
 PATIENCE_SECONDS = 3 if sys.platform == "win32" else 0
 PAUSE_SECONDS = 0.05
-Result = TypeVar("Result")
 
 
-def when_free(action: Callable[..., Result], *arguments: object) -> Result:
+def when_free[Result](action: Callable[..., Result], *arguments: object) -> Result:
     """Return `action(*arguments)`, trying again for a while if access is refused."""
     deadline = time.monotonic() + PATIENCE_SECONDS
     while time.monotonic() < deadline:

@@ -1,9 +1,8 @@
 """The cell that begins each notebook in `book/`, and that no edition shows."""
 
 from collections.abc import Iterable, Mapping
-from typing import Any, TypeVar
+from typing import Any
 
-Cell = TypeVar("Cell", bound=Mapping[str, Any])
 ID = "source-note"
 
 
@@ -12,6 +11,6 @@ def is_source_note(cell: Mapping[str, Any]) -> bool:
     return cell.get("id") == ID
 
 
-def without_source_note(cells: Iterable[Cell]) -> list[Cell]:
+def without_source_note[Cell: Mapping[str, Any]](cells: Iterable[Cell]) -> list[Cell]:
     """Return the cells of the page itself, which begin with its title."""
     return [cell for cell in cells if not is_source_note(cell)]

@@ -51,16 +51,16 @@ def add_assets(app, *, static, mark, style, script=None, priority=500, loading="
         publish_script(app, Path(static).with_name("scripts") / script)
 
 
-def add_inline_style(app: "Sphinx", *, mark: str, style: Path) -> None:
+def add_inline_style(app: Sphinx, *, mark: str, style: Path) -> None:
     """Put a small style sheet into each page that holds ``mark``, to save a request."""
     from docutils import nodes
 
-    def depend(app: "Sphinx", doctree: nodes.document) -> None:
+    def depend(app: Sphinx, doctree: nodes.document) -> None:
         if any(mark in raw.astext() for raw in doctree.findall(nodes.raw)):
             app.env.note_dependency(str(style))
 
     def insert(
-        app: "Sphinx", page: str, template: str, context: dict[str, Any], tree: object
+        app: Sphinx, page: str, template: str, context: dict[str, Any], tree: object
     ) -> None:
         if mark in context.get("body", ""):
             rules = re.sub(r"/\*.*?\*/\s*", "", style.read_text("utf-8"), flags=re.S)
@@ -70,10 +70,10 @@ def add_inline_style(app: "Sphinx", *, mark: str, style: Path) -> None:
     app.connect("html-page-context", insert)
 
 
-def publish_script(app: "Sphinx", entry: Path) -> None:
+def publish_script(app: Sphinx, entry: Path) -> None:
     """Bundle a module and its imports into the site's ``_static`` on every build."""
 
-    def write(app: "Sphinx") -> None:
+    def write(app: Sphinx) -> None:
         if app.builder.format == "html":
             target = Path(app.outdir, "_static", entry.name)
             target.parent.mkdir(parents=True, exist_ok=True)

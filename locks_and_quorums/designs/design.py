@@ -36,11 +36,11 @@ class Request:
     waits_for: tuple[str, ...] = ()
     follows: tuple[Any, ...] = ()  # the previous reply, if only one lets it be sent
 
-    def after(self, *names: str) -> "Request":
+    def after(self, *names: str) -> Request:
         """Start only when these clients are done, and these queues are empty."""
         return replace(self, waits_for=names)
 
-    def if_reply(self, reply: Any) -> "Request":
+    def if_reply(self, reply: Any) -> Request:
         """Send it only after this reply to the client's previous request."""
         with as_value_error("In `if_reply`"):
             return replace(self, follows=(freeze(reply),))
@@ -146,7 +146,7 @@ class Design:
                 )
         return found
 
-    def check(self, limit: int = 1_000_000) -> "Result":
+    def check(self, limit: int = 1_000_000) -> Result:
         """Try every interleaving and fault, in at most `limit` states."""
         from .checker import check
 

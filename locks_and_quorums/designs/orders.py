@@ -3,9 +3,7 @@
 from collections.abc import Sequence
 from itertools import chain, permutations, product
 from math import perm, prod
-from typing import TypeVar
 
-T = TypeVar("T")
 MOST_ORDERS = 120
 TWO_ORDERS = (
     "Where more than five rows or fields have no guaranteed order, only two orders "
@@ -13,7 +11,7 @@ TWO_ORDERS = (
 )
 
 
-def _takes(groups: Sequence[Sequence[T]], limit: int | None) -> list[int]:
+def _takes[T](groups: Sequence[Sequence[T]], limit: int | None) -> list[int]:
     left, takes = sum(map(len, groups)) if limit is None else limit, []
     for group in groups:
         takes.append(min(left, len(group)))
@@ -21,21 +19,24 @@ def _takes(groups: Sequence[Sequence[T]], limit: int | None) -> list[int]:
     return takes
 
 
-def too_many(groups: Sequence[Sequence[T]], limit: int | None = None) -> bool:
+def too_many[T](groups: Sequence[Sequence[T]], limit: int | None = None) -> bool:
     """Say whether `orders` leaves some out."""
-    return prod(map(perm, map(len, groups), _takes(groups, limit))) > MOST_ORDERS
+    return (
+        prod(map(perm, map(len, groups), _takes(groups, limit), strict=False))
+        > MOST_ORDERS
+    )
 
 
-def extremes(groups: Sequence[Sequence[T]]) -> list[tuple[T, ...]]:
+def extremes[T](groups: Sequence[Sequence[T]]) -> list[tuple[T, ...]]:
     """Return the items as given, and with each group reversed."""
     return [tuple(chain(*(group[::step] for group in groups))) for step in (1, -1)]
 
 
-def orders(
+def orders[T](
     groups: Sequence[Sequence[T]], limit: int | None = None
 ) -> list[tuple[T, ...]]:
     """Return the first `limit` items, with each group shuffled in every way."""
     if too_many(groups, limit):
         return [order[:limit] for order in extremes(groups)]
-    choices = product(*map(permutations, groups, _takes(groups, limit)))
+    choices = product(*map(permutations, groups, _takes(groups, limit), strict=False))
     return [tuple(chain(*choice)) for choice in choices]

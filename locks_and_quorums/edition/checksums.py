@@ -40,7 +40,7 @@ def is_unedited(path: Path) -> bool:
         notebook = json.loads(path.read_bytes())
         originals = (sources_of({"cells": each}) for each in _originals(notebook))
         return notebook["metadata"]["edition"]["checksum"] in originals
-    except (OSError, ValueError, KeyError, TypeError):
+    except OSError, ValueError, KeyError, TypeError:
         return False
 
 

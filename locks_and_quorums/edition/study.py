@@ -92,7 +92,7 @@ def design_guides(folder: Path) -> dict[str, str]:
     """Return the notebooks that the plan may offer, which a handout can leave out."""
     try:
         pages = Handout.load(folder).pages
-    except (OSError, ValueError):  # the `lab` command reports damaged settings
+    except OSError, ValueError:  # the `lab` command reports damaged settings
         return {}
     return {
         guide: f"{name}.ipynb"

@@ -21,7 +21,7 @@ class Slider(tuple[object, ...]):
 
     start: int  # the position of the initial value
 
-    def __new__(cls, values: Iterable[object], initial: object = None) -> "Slider":
+    def __new__(cls, values: Iterable[object], initial: object = None) -> Slider:
         slider = super().__new__(cls, values)
         if initial is not None and initial not in slider:
             raise ValueError(f"the initial value {initial!r} isn't one of {slider}")

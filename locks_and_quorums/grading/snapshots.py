@@ -9,11 +9,10 @@ from copy import deepcopy
 from enum import Enum
 from io import BytesIO
 from types import BuiltinFunctionType, FunctionType, ModuleType
-from typing import Any, TypeVar
+from typing import Any
 
 from .runtime import MODULE
 
-T = TypeVar("T")
 _ATOMS = (type(None), bool, int, float, complex, str, bytes)
 _CODE = (FunctionType, BuiltinFunctionType, ModuleType)
 # Nothing runs concurrently and logs are output, so these hold no state that matters.
@@ -29,7 +28,7 @@ def fingerprint(value: object) -> Hashable:
     return _Walk().visit(value)
 
 
-def snapshot(value: T, into: Mapping[str, Any] | None = None) -> T:
+def snapshot[T](value: T, into: Mapping[str, Any] | None = None) -> T:
     """Return a deep copy.
 
     ``into`` is the namespace of another copy of the solution. Objects then become
@@ -43,7 +42,7 @@ def snapshot(value: T, into: Mapping[str, Any] | None = None) -> T:
     return _sent(value, memo)
 
 
-def _sent(value: T, shared: dict[int, Any]) -> T:
+def _sent[T](value: T, shared: dict[int, Any]) -> T:
     """Copy by pickling. Since Python 3.14, `deepcopy` ignores a class in its memo."""
 
     class Sender(pickle.Pickler):
@@ -109,7 +108,7 @@ class _Walk:
             return None
         try:
             parts = value.__reduce_ex__(4)
-        except (TypeError, NotImplementedError):
+        except TypeError, NotImplementedError:
             return None
         return self.visit(
             [list(p) if isinstance(p, Iterator) else p for p in parts[1:]]

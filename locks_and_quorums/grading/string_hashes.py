@@ -57,7 +57,7 @@ def _globals_by_server(answer: Answer) -> list[dict[str, Any]]:
 def _is_plain(value: object) -> bool:
     try:
         freeze(value)
-    except (Rejected, RecursionError):
+    except Rejected, RecursionError:
         return False
     return True
 

@@ -23,7 +23,7 @@ class Until:
 
     condition: Callable[[], object]
 
-    def __await__(self) -> Generator[Self, None, None]:
+    def __await__(self) -> Generator[Self]:
         if not self.condition():
             yield self
 
@@ -31,14 +31,14 @@ class Until:
 class Turn:
     """Suspends a task until the others that are ready have run."""
 
-    def __await__(self) -> Generator[Self, None, None]:
+    def __await__(self) -> Generator[Self]:
         yield self
 
 
 class Future:
     """A value or an error, once there is one."""
 
-    def __init__(self, scheduler: "Scheduler") -> None:
+    def __init__(self, scheduler: Scheduler) -> None:
         self.scheduler = scheduler
         self.is_done = self.is_retrieved = False
         self.value: Any = None
@@ -90,7 +90,7 @@ class Future:
         self.callbacks.clear()
         return True
 
-    def when_done(self, scheduler: "Scheduler", callback: Callable[[], object]) -> None:
+    def when_done(self, scheduler: Scheduler, callback: Callable[[], object]) -> None:
         """Have a function called soon after it finishes."""
         if self.is_done:
             scheduler.ready.append(callback)
@@ -101,7 +101,7 @@ class Future:
 class Task(Future):
     """Work that runs alongside its client's or server's other work. Can be awaited."""
 
-    def __init__(self, scheduler: "Scheduler", call: Call[Any], is_root: bool) -> None:
+    def __init__(self, scheduler: Scheduler, call: Call[Any], is_root: bool) -> None:
         super().__init__(scheduler)
         self.coroutine = call
         self.is_root = is_root  # a client, a `main` or a request, which nothing awaits
@@ -183,7 +183,7 @@ class Gathering(Future):
     """The results of several tasks. Cancelling it cancels them."""
 
     def __init__(
-        self, scheduler: "Scheduler", children: list[Future], return_exceptions: bool
+        self, scheduler: Scheduler, children: list[Future], return_exceptions: bool
     ) -> None:
         super().__init__(scheduler)
         self._children, self._return_exceptions = children, return_exceptions

@@ -2,17 +2,15 @@
 
 import copy
 from collections.abc import Callable
-from typing import Any, Self, TypeVar
+from typing import Any, Self
 
 from locks_and_quorums.simulator.cluster.network import UNCHANGING, cannot_change
 from locks_and_quorums.simulator.naming import as_text
 
 from .slips import Slip, refuse_calls_in
 
-T = TypeVar("T")
 
-
-def copied(value: T) -> T:
+def copied[T](value: T) -> T:
     """Return a value as another machine would get it, sharing nothing."""
     if type(value) in UNCHANGING or cannot_change(value):
         return value

@@ -62,7 +62,7 @@ class NoLoop:
         if isinstance(error, BaseExceptionGroup) and (slips := error.subgroup(Slip)):
             raise slips.exceptions[0] from None  # a `TaskGroup` has wrapped it
 
-    def __deepcopy__(self, memo: object) -> "NoLoop":
+    def __deepcopy__(self, memo: object) -> NoLoop:
         return self  # a lock remembers its loop
 
     def __getattr__(self, name: str) -> NoReturn:

@@ -12,8 +12,8 @@ if TYPE_CHECKING:
     from .host import Host
     from .world import ModelWorld
 
-RUNNING: ContextVar["Host | None"] = ContextVar("host", default=None)
-SEARCHED: ContextVar["ModelWorld | None"] = ContextVar("world", default=None)
+RUNNING: ContextVar[Host | None] = ContextVar("host", default=None)
+SEARCHED: ContextVar[ModelWorld | None] = ContextVar("world", default=None)
 # All threads share the warnings, stdout and the `random` module.
 _ONE_AT_A_TIME = threading.RLock()
 

@@ -27,7 +27,7 @@ IN_PYTEST = "If it's safe on every run, add `--race-permit={}` to pytest's comma
 TOOLS: tuple[str, ...] = ("ctypes.util.", "platform.", "uuid.", "coverage.")
 TOOLS += ("debugpy.", "pydevd.", "_pydevd_bundle.", "_pydev_bundle.", "ipykernel.")
 TOOLS += ("IPython.core.history.", "pytest_rerunfailures.", "matplotlib.font_manager.")
-_raised: list["Guard"] = []
+_raised: list[Guard] = []
 
 
 class Refused(RuntimeError):

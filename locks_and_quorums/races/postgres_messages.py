@@ -184,7 +184,7 @@ class Transcript:
         count = len(values)
         formats = formats if len(formats) > 1 else (formats or [0]) * count
         types = types + [TEXT] * count
-        return f"({', '.join(map(self._value, values, types, formats))})"
+        return f"({', '.join(map(self._value, values, types, formats, strict=False))})"
 
     def _value(self, data: bytes | None, oid: int, binary: int) -> str:
         if data is None:

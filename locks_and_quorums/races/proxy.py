@@ -24,7 +24,7 @@ class Proxy:
     """Forwards connections to one server. During a run, requests wait for a turn."""
 
     def __init__(
-        self, name: str, target: int, link: "type[Link]", socket: str = ""
+        self, name: str, target: int, link: type[Link], socket: str = ""
     ) -> None:
         """`socket` is a way to the server on port `target` that needs no password."""
         self.name, self.target, self._link, self.socket = name, target, link, socket
@@ -149,7 +149,7 @@ class Link(ABC):
                 await asyncio.sleep(POLL_SECONDS)
                 if self.subscriptions:
                     await self.deliver()
-        except (OSError, EOFError):
+        except OSError, EOFError:
             self.to_client.close()
 
     async def _stop_relay(self) -> None:

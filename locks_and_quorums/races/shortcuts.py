@@ -54,7 +54,7 @@ class Shortcuts:
                 "PostgreSQL may abort another."
             )
 
-    def update(self, other: "Shortcuts") -> None:
+    def update(self, other: Shortcuts) -> None:
         """Add those of a later run."""
         self._omitted = other._omitted | self._omitted
         self._forced = other._forced | self._forced

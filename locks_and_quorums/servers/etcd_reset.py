@@ -13,7 +13,7 @@ EVERY_KEY = {"key": coded("\0"), "range_end": coded("\0")}
 UNUSED_KEY = "labs/unused"
 
 
-def reset(cluster: "EtcdCluster") -> None:
+def reset(cluster: EtcdCluster) -> None:
     """Stop the clients, repair the cluster, empty it, and make member 1 the leader."""
     cluster.heal()
     servers = {member.name for member in cluster.members.values()}
@@ -29,7 +29,7 @@ def reset(cluster: "EtcdCluster") -> None:
     _until(lambda: _empty(cluster))
 
 
-def catch_up(cluster: "EtcdCluster") -> None:
+def catch_up(cluster: EtcdCluster) -> None:
     """Wait until every member has delivered what it had queued, and is up to date."""
     _until(lambda: _delete_through_each(cluster, {"key": coded(UNUSED_KEY)}))
 
@@ -38,7 +38,7 @@ def _until(condition: Callable[[], bool]) -> None:
     wait_until(condition, "every member to respond", 40, ignore=(EtcdUnavailable,))
 
 
-def _delete_through_each(cluster: "EtcdCluster", keys: dict[str, str]) -> bool:
+def _delete_through_each(cluster: EtcdCluster, keys: dict[str, str]) -> bool:
     for number in cluster.members:
         # A delete that timed out could be applied later, so a read goes first.
         cluster.client(number).get(UNUSED_KEY)
@@ -47,7 +47,7 @@ def _delete_through_each(cluster: "EtcdCluster", keys: dict[str, str]) -> bool:
     return True
 
 
-def _empty(cluster: "EtcdCluster") -> bool:
+def _empty(cluster: EtcdCluster) -> bool:
     cluster.client(1).get(UNUSED_KEY)  # it can't lead before it has caught up
     cluster.lead(1)
     _delete_through_each(cluster, EVERY_KEY)

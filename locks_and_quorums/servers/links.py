@@ -165,7 +165,7 @@ class LinkProxy:
             async with asyncio.TaskGroup() as both:
                 both.create_task(onward.carry())
                 both.create_task(backward.carry())
-        except* (OSError, asyncio.CancelledError):
+        except* OSError, asyncio.CancelledError:
             for each in writers:
                 reset(each)
         finally:

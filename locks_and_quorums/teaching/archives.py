@@ -35,7 +35,7 @@ class Entry:
     name: str
     path: Path | None = None
     member: tuple[zipfile.ZipFile, zipfile.ZipInfo] | None = None
-    members: dict[str, "Entry"] | None = None
+    members: dict[str, Entry] | None = None
     nesting: int = 0
 
     @property

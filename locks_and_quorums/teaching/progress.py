@@ -138,7 +138,7 @@ def _read_records(records: list[Any], progress: Progress) -> int:
             if log := LOGS.get(record["kind"]):
                 for entry in record["record"].get(log, ()):
                     progress.add(record["kind"], str(record["id"]), entry)
-        except (KeyError, TypeError, AttributeError):
+        except KeyError, TypeError, AttributeError:
             damaged += 1
     return damaged
 

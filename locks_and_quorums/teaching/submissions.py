@@ -91,7 +91,7 @@ def _cells(path: Path) -> list[tuple[str, str, bool]]:
             )
             for cell in notebook["cells"]
         ]
-    except (KeyError, TypeError, AttributeError):
+    except KeyError, TypeError, AttributeError:
         raise UnreadableError("is damaged (it isn't a Jupyter notebook)") from None
 
 

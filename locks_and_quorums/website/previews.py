@@ -6,9 +6,7 @@ needs neither styles nor trust to stay hidden.
 
 import re
 from collections.abc import Iterator, Mapping
-from typing import Any, TypeVar
-
-Notebook = TypeVar("Notebook", bound=Mapping[str, Any])
+from typing import Any
 
 STORED = "<!--preview-->{preview}\n<!--output {html} output-->"
 # What surrounds a real output. tests/versions.cfg gives nbval the same patterns.
@@ -38,7 +36,7 @@ def html_outputs(notebook: Mapping[str, Any]) -> Iterator[dict[str, Any]]:
                 yield output["data"]
 
 
-def remove_previews(notebook: Notebook) -> Notebook:
+def remove_previews[Notebook: Mapping[str, Any]](notebook: Notebook) -> Notebook:
     """Leave only the real outputs in a notebook, and return it."""
     for data in html_outputs(notebook):
         data["text/html"] = real_output("".join(data["text/html"]))

@@ -153,7 +153,7 @@ class System(NamedTuple):
 
     def _faults(self, state: State) -> Steps:
         if not state.faults & FAILOVER:
-            stores = tuple(map(Store.fail_over, state.stores, self.acks))
+            stores = tuple(map(Store.fail_over, state.stores, self.acks, strict=False))
             if not state.partitioned:
                 stores = tuple(map(Store.catch_up, stores))
             yield Event("failover"), state._replace(stores=stores).with_fault(FAILOVER)

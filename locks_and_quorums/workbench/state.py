@@ -75,20 +75,20 @@ class State(NamedTuple):
             return us if client else (DUBLIN,)
         return (*us, DUBLIN) if client else (DUBLIN, *us)
 
-    def with_store(self, index: int, store: Store) -> "State":
+    def with_store(self, index: int, store: Store) -> State:
         """Return the state with one store replaced."""
         stores = (*self.stores[:index], store, *self.stores[index + 1 :])
         return State(stores, *self[1:])
 
-    def with_client(self, index: int, client: Client) -> "State":
+    def with_client(self, index: int, client: Client) -> State:
         """Return the state with one client replaced."""
         clients = (*self.clients[:index], client, *self.clients[index + 1 :])
         return State(self.stores, clients, *self[2:])
 
-    def with_fault(self, fault: int) -> "State":
+    def with_fault(self, fault: int) -> State:
         """Return the state, noting that the run needed a fault."""
         return State(self.stores, self.clients, self.faults | fault, *self[3:])
 
-    def finish(self, client: int, result: Value) -> "State":
+    def finish(self, client: int, result: Value) -> State:
         """Return the state after a client's current operation has returned."""
         return self.with_client(client, Client((*self.clients[client].results, result)))

@@ -42,22 +42,22 @@ class Store(NamedTuple):
         """Return whether a replica lacks a write that one of the others has."""
         return any(self.logs[other] & ~self.logs[region] for other in others)
 
-    def append(self, region: int, entry: Entry) -> "Store":
+    def append(self, region: int, entry: Entry) -> Store:
         """Accept a write at one replica."""
         logs = _include(self.logs, region, 1 << len(self.history))
         return Store((*self.history, entry), logs, self.tokens, self.leaderless)
 
-    def replicate(self, source: int, target: int) -> "Store":
+    def replicate(self, source: int, target: int) -> Store:
         """Give one replica all the writes that another has."""
         logs = _include(self.logs, target, self.logs[source])
         return Store(self.history, logs, self.tokens, self.leaderless)
 
-    def advance_token(self, client: int, region: int) -> "Store":
+    def advance_token(self, client: int, region: int) -> Store:
         """Move a client's session token up to a replica's position."""
         tokens = _include(self.tokens, client, self.logs[region])
         return Store(self.history, self.logs, tokens, self.leaderless)
 
-    def fail_over(self, ack: str) -> "Store":
+    def fail_over(self, ack: str) -> Store:
         """Lose Virginia. A follower rolls back whatever its new leader lacks."""
         dublin, _, texas = self.logs
         if ack in ("leader", "majority-standby"):
@@ -66,7 +66,7 @@ class Store(NamedTuple):
         tokens = tuple(token & (dublin | texas) for token in self.tokens)
         return Store(self.history, (dublin, 0, texas), tokens, ack == "majority")
 
-    def catch_up(self) -> "Store":
+    def catch_up(self) -> Store:
         """Finish a failover that waits for Texas to have every acknowledged write."""
         if not self.leaderless:
             return self

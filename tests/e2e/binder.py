@@ -155,6 +155,6 @@ def address_of(server):
 def ports_of(server):
     try:
         sockets = psutil.Process(server.pid).net_connections()
-    except (psutil.ZombieProcess, psutil.AccessDenied):  # it has exited
+    except psutil.ZombieProcess, psutil.AccessDenied:  # it has exited
         return []
     return [each.laddr.port for each in sockets if each.status == "LISTEN"]

@@ -43,7 +43,7 @@ def what_is_missing(traceback: str) -> str:
 
 
 @pytest.hookimpl(wrapper=True)
-def pytest_runtest_call(item: pytest.Item) -> Generator[None, None, None]:
+def pytest_runtest_call(item: pytest.Item) -> Generator[None]:
     """Skip the rest of a lab that can't run, unless nothing may be skipped."""
     lab = item.parent
     may_skip = os.environ.get("LOCKS_NO_SKIP") != "1"

@@ -38,7 +38,7 @@ def pytest_addoption(parser: pytest.Parser) -> None:
 @pytest.hookimpl(wrapper=True)
 def pytest_load_initial_conftests(
     early_config: pytest.Config, args: list[str]
-) -> Generator[None, None, None]:
+) -> Generator[None]:
     """Select tests if the command doesn't, and say what the selected ones lack."""
     _select(early_config, args)
     try:

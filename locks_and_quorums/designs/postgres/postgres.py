@@ -61,7 +61,7 @@ class Postgres(Store):
         kinds = {kind for each in self._tables.values() for kind in each.types.values()}
         self._stores_times = not kinds.isdisjoint(TIMES)
 
-    def with_bystanders(self, inserts: str) -> "Postgres":
+    def with_bystanders(self, inserts: str) -> Postgres:
         """Return a copy with more rows, which conditions see only in `disturbed`."""
         fuller, own = copy(self), dict(self._first.rows)
         fuller._first = self._loaded(self._first, inserts)
@@ -172,7 +172,7 @@ class Postgres(Store):
         """Say whether the connection has a statement in progress."""
         return connection in dict(state.calls) or connection in dict(state.answers)
 
-    def learn(self, ops: Iterable[Op]) -> "Postgres":
+    def learn(self, ops: Iterable[Op]) -> Postgres:
         """Model time and brief locks, once there are statements that see them."""
         statements = [each for op in ops for each in self._prepare(op)]
         wiser = copy(self)
@@ -185,7 +185,7 @@ class Postgres(Store):
             wiser._deadlines = found._replace(moments=moments)
         return self if vars(wiser) == vars(self) else wiser
 
-    def showing_waits(self) -> "Postgres":
+    def showing_waits(self) -> Postgres:
         """Let a statement wait for another's lock, however briefly that is held."""
         if self._brief_locks:
             return self

@@ -79,7 +79,7 @@ class PostgresClient(Client):
         """Answer with the first column of the first row, or None."""
         return self._query("fetchval", query, args, options)
 
-    def transaction(self, **options: Any) -> "Transaction":
+    def transaction(self, **options: Any) -> Transaction:
         """Return a transaction for `async with`."""
         if options not in ({}, {"isolation": "read_committed"}):
             given = ", ".join(f"{name}={value!r}" for name, value in options.items())

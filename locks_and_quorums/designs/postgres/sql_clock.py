@@ -126,7 +126,7 @@ def _solved(formula: Expression, row: dict[str, Any]) -> Any:
             evaluate(formula, Scope(Times(now, now, now), row))
             for now in (START, START + TICK)
         )
-    except (Rejected, PostgresError, OverflowError):  # the statement will report it
+    except Rejected, PostgresError, OverflowError:  # the statement will report it
         return None
     if first == later:
         return first

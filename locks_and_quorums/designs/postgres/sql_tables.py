@@ -93,7 +93,7 @@ def _parse(text: str, kind: str) -> Any:
             return time if kind == "timestamptz" else time.replace(tzinfo=None)
         if kind != "interval":
             return TRUTHS[text.lower()] if kind == "boolean" else CLASSES[kind](text)
-    except (KeyError, ValueError):
+    except KeyError, ValueError:
         if kind in TIMES:  # PostgreSQL reads many more forms, such as 'infinity'
             advice = "Write a time as '2025-01-31 12:00', or use NULL for none."
             raise Rejected(not_modeled(f"the time {text!r}", advice)) from None

@@ -65,7 +65,7 @@ def bind(statement: Statement, args: tuple[Any, ...]) -> Statement:
     return found
 
 
-def _arbiters(statement: Statement, binder: "Binder") -> tuple[Unique, ...]:
+def _arbiters(statement: Statement, binder: Binder) -> tuple[Unique, ...]:
     """Leave out the partial indexes whose WHERE clause ON CONFLICT doesn't repeat."""
     if statement.predicate is None:
         return statement.arbiters
@@ -300,7 +300,10 @@ class Binder:
 
     def _function(self, sign: str, parts: list[Expression]) -> Typed:
         if sign == "hashtextextended":
-            return (sign, *map(self.need, parts, ["text", "bigint"])), "bigint"
+            return (
+                sign,
+                *map(self.need, parts, ["text", "bigint"], strict=False),
+            ), "bigint"
         if sign in ADVISORY:
             keys, _ = self._common(parts, "bigint" if len(parts) == 1 else "int")
             return (sign, *keys), "boolean"

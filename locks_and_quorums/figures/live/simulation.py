@@ -110,7 +110,7 @@ class LiveSimulation(Output):
         seed: int | None = None,
         actions: Iterable[tuple[int, str, int]] = (),
         ticks: int = 3_000,
-    ) -> "pd.DataFrame":
+    ) -> pd.DataFrame:
         """Return a row per event of a run, given its share link or its actions."""
         import pandas as pd
 

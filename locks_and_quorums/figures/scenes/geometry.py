@@ -17,7 +17,7 @@ class Box(NamedTuple):
     height: int
 
     @classmethod
-    def around(cls, center: Point, width: int, height: int) -> "Box":
+    def around(cls, center: Point, width: int, height: int) -> Box:
         """Return the box of a given size that is centered on a point."""
         return cls(center[0] - width // 2, center[1] - height // 2, width, height)
 
@@ -33,15 +33,15 @@ class Box(NamedTuple):
     def center(self) -> Point:
         return self.x + self.width // 2, self.y + self.height // 2
 
-    def grown(self, by: int) -> "Box":
+    def grown(self, by: int) -> Box:
         """Return the box with a margin added on every side."""
         return Box(self.x - by, self.y - by, self.width + 2 * by, self.height + 2 * by)
 
-    def overlaps(self, other: "Box") -> bool:
+    def overlaps(self, other: Box) -> bool:
         """Return whether two boxes share more than an edge."""
         return self.overlaps_any([other])
 
-    def overlaps_any(self, others: Iterable["Box"]) -> bool:
+    def overlaps_any(self, others: Iterable[Box]) -> bool:
         """Return whether any of some boxes overlaps this one."""
         # A plain loop without properties, because routing asks this very often.
         left, top, width, height = self

@@ -5,7 +5,7 @@ from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import NamedTuple
 
-from .model import Model, Move, State
+from .model import Model, Move
 from .scene import Action, Message, Scene, SceneError
 
 # Every state is laid out in advance and sent with the page.
@@ -33,7 +33,7 @@ class Position:
     distance: int = -1  # moves to the nearest goal, or -1 if none can be reached
 
 
-def explore(
+def explore[State](
     model: Model[State], decisive: Callable[[State, Move[State]], bool] | None = None
 ) -> list[Position]:
     """Return every reachable position, in breadth-first order."""

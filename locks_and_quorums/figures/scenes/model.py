@@ -2,15 +2,12 @@
 
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass
-from typing import Generic, TypeVar
 
 from .scene import Message, Scene, SceneError
 
-State = TypeVar("State")
-
 
 @dataclass(frozen=True)
-class Move(Generic[State]):
+class Move[State]:
     """Something that can happen next, and the state it leads to."""
 
     name: str  # share links and saved runs use it, so it must outlive any rewording
@@ -26,7 +23,7 @@ def _nothing(state: object) -> None:
 
 
 @dataclass(frozen=True)
-class Model(Generic[State]):
+class Model[State]:
     """A system to play. States are never mutated, and a game's must be hashable."""
 
     start: State

@@ -113,7 +113,7 @@ unknown node 'r2'; the scene has r1
     messages: Sequence[Message] = ()
     groups: Sequence[Group] = ()
     legend: str = ""  # explains any notation, under the drawing
-    illustration: "Drawing | None" = None  # above the nodes, such as a hash ring
+    illustration: Drawing | None = None  # above the nodes, such as a hash ring
 
     def __post_init__(self) -> None:
         # Checked on construction, so that the traceback points at the author's line.

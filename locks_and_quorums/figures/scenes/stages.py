@@ -4,17 +4,17 @@ from abc import ABC, abstractmethod
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import KW_ONLY, dataclass, field
 from itertools import islice
-from typing import ClassVar, Generic
+from typing import ClassVar
 
 from .graph import Position, Transition, explore, measure_distances, with_controls
-from .model import Model, Move, State
+from .model import Model, Move
 from .scene import SceneError
 
 NO_WAY_LEFT = "No order of the moves that are left leads there."
 
 
 @dataclass(frozen=True)
-class Stage(ABC, Generic[State]):
+class Stage[State](ABC):
     """One tab of a simulation."""
 
     kind: ClassVar[str]
@@ -45,7 +45,7 @@ class Step:
 
 
 @dataclass(frozen=True, kw_only=True)
-class Walkthrough(Stage[State]):
+class Walkthrough[State](Stage[State]):
     """A narrated replay of one trace. The model is not searched."""
 
     kind = "walkthrough"
@@ -79,7 +79,7 @@ class Walkthrough(Stage[State]):
 
 
 @dataclass(frozen=True, kw_only=True)
-class Challenge(Stage[State]):
+class Challenge[State](Stage[State]):
     """A game that the reader wins by reaching a violation."""
 
     kind = "challenge"
@@ -114,7 +114,7 @@ class Challenge(Stage[State]):
 
 
 @dataclass(frozen=True, kw_only=True)
-class Fix(Stage[State]):
+class Fix[State](Stage[State]):
     """The same game on a corrected protocol. The search must find no violation."""
 
     kind = "fix"

@@ -51,8 +51,8 @@ class Machine:
     is_client: bool
     is_down: bool
     is_alert: bool  # in `wait_until`, so even a response that it ignores can wake it
-    effects: dict[Hashable, "Effect"] = field(default_factory=dict)
-    following: dict["Machine", None] = field(default_factory=dict)
+    effects: dict[Hashable, Effect] = field(default_factory=dict)
+    following: dict[Machine, None] = field(default_factory=dict)
     way: tuple[Step, ...] | None = None  # a run that brings it about
 
 
@@ -186,7 +186,7 @@ class Lesson(Interleaving):
             if self._step_of(entry, self.commons.walk()) != step:
                 return False
             effect, reads_clock = self._watch(step, entry)
-        except (Exception, Slip, CannotMerge):  # it may never get there in this state
+        except Exception, Slip, CannotMerge:  # it may never get there in this state
             del watch.caught[caught:]
             return False
         world.queue[:] = [each for each in world.queue if each[1] < entry[1]]

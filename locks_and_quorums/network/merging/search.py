@@ -155,7 +155,7 @@ class Search:
                 self.setup.is_delayed = self.lessons.is_timed = True
             except StartAgain:
                 pass
-            except (OutOfBudget, Failed):
+            except OutOfBudget, Failed:
                 self.tally.complete = False
                 return None
             except CannotMerge as reason:

@@ -25,7 +25,7 @@ def check_catalogue(course, file):
     return source
 
 
-def check_own(course: "Course", source: Source) -> None:
+def check_own(course: Course, source: Source) -> None:
     """Read the misconceptions that a file of questions declares for itself."""
     is_sound = isinstance(source.value, dict) and not source.faults
     entries = source.value.get("misconceptions") if is_sound else None
@@ -34,7 +34,7 @@ def check_own(course: "Course", source: Source) -> None:
 
 
 def _read_entries(
-    course: "Course", source: Source, entries: dict[str, Any], *outer: str
+    course: Course, source: Source, entries: dict[str, Any], *outer: str
 ) -> None:
     for name, entry in entries.items():
         wrong = schema.fault(name, "key") or schema.fault(entry, "misconception")

@@ -16,7 +16,7 @@ SHOWN = re.compile(r"""(?:\bshow\(\s*\\?["']|\{quiz\}\s+)(\w+)""")
 
 
 def check_paper(
-    course: "Course", fields: dict[str, Any]
+    course: Course, fields: dict[str, Any]
 ) -> Iterator[tuple[tuple[str], str]]:
     """Check that the quiz can ask the question, and that its place is free."""
     names = [name for name in ("first_quiz", "paper") if fields.get(name)]
@@ -35,7 +35,7 @@ def check_paper(
                 yield ("paper",), f"{text}; remove one of the two"
 
 
-def shown_in_pages(course: "Course") -> Iterator[Problem]:
+def shown_in_pages(course: Course) -> Iterator[Problem]:
     """Report each paper question that a page shows, which spends it before the quiz.
 
     This reads every page, so only the `lint` command does it. An author's own course

@@ -31,7 +31,7 @@ TOOLS = {
     "note": "see your plan for this chapter",
     "file": "export or import your progress",
 }
-_widgets: dict[str, "StudyWidget"] = {}
+_widgets: dict[str, StudyWidget] = {}
 
 
 class StudyTool(Output):
@@ -46,7 +46,7 @@ class StudyTool(Output):
     def _repr_html_(self) -> str:
         return f'<div class="st-app"><p>Run this cell to {TOOLS[self._name]}.</p></div>'
 
-    def _widget(self, rest: str) -> "StudyWidget":
+    def _widget(self, rest: str) -> StudyWidget:
         from .widget import StudyWidget
 
         if previous := _widgets.get(self._name):
@@ -90,7 +90,7 @@ class Quiz(StudyTool):
     def __repr__(self) -> str:
         return "Quiz (run this cell in Jupyter to take it)"
 
-    def results(self) -> "pandas.DataFrame":
+    def results(self) -> pandas.DataFrame:
         """Return one row per question of the finished quiz, or none before that."""
         import pandas
 
@@ -139,7 +139,7 @@ class Quiz(StudyTool):
         refresh()
         return report
 
-    def _widget(self, rest: str) -> "StudyWidget":
+    def _widget(self, rest: str) -> StudyWidget:
         widget = super()._widget(rest)
         widget.observe(self._receive, names="results")
         return widget

@@ -63,7 +63,7 @@ def pytest_addoption(parser: pytest.Parser) -> None:
 @pytest.hookimpl(wrapper=True, tryfirst=True)
 def pytest_load_initial_conftests(
     early_config: pytest.Config,
-) -> Generator[None, None, None]:
+) -> Generator[None]:
     """Start before pytest-django or `conftest.py` imports the app."""
     redirections = Redirections(early_config)
     early_config.pluginmanager.register(redirections)
@@ -130,7 +130,7 @@ def pytest_fixture_setup(
 
 
 @pytest.hookimpl(wrapper=True, trylast=True)
-def pytest_runtest_call(item: pytest.Item) -> Generator[None, None, None]:
+def pytest_runtest_call(item: pytest.Item) -> Generator[None]:
     """Fail a race test that hides its data from the callers."""
     suite = item.config.stash[SUITE]
     if suite.in_race_test:

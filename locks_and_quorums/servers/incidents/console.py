@@ -24,7 +24,9 @@ def _table(cursor: Any) -> str:
     columns, rows = range(len(cursor.description)), rows_as_text(cursor)
     cells = [[column.name for column in cursor.description], *rows]
     widths = [max(len(row[column]) for row in cells) for column in columns]
-    lines = [" | ".join(map(str.ljust, row, widths)).rstrip() for row in cells]
+    lines = [
+        " | ".join(map(str.ljust, row, widths, strict=False)).rstrip() for row in cells
+    ]
     lines.insert(1, "-+-".join("-" * width for width in widths))
     return "\n".join(lines if rows else [*lines, "(0 rows)"])
 

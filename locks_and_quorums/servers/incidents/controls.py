@@ -31,7 +31,7 @@ def restart(shop: Shop, name: str, environment: Mapping[str, str]) -> None:
             shop.etcd.restart(ETCD_MEMBERS.index(name) + 1)
         else:
             shop.pooler.restart()
-    except (ServerDied, TimeoutError):
+    except ServerDied, TimeoutError:
         process.environment = previous  # or a typo would break every later start
         raise
 

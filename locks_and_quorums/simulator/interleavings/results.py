@@ -21,7 +21,7 @@ def takes_results(check: Callable[..., object] | None) -> bool:
 def _accepts(check: Callable[..., object], count: int) -> bool:
     try:
         inspect.signature(check, follow_wrapped=_forwards(check)).bind(*range(count))
-    except (TypeError, ValueError):  # the latter is a built-in without a signature
+    except TypeError, ValueError:  # the latter is a built-in without a signature
         return False
     return True
 

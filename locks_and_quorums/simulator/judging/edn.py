@@ -121,7 +121,7 @@ class Reader:
             return self._value(self._next(depth), depth + 1)
         try:
             return _string(text) if text[:1] == '"' else _atom(text)
-        except (ValueError, ZeroDivisionError):
+        except ValueError, ZeroDivisionError:
             self._fail(token, f"unexpected {text[:40] or 'end of input'}")
 
     def _collection(self, token: re.Match[str], depth: int) -> Any:

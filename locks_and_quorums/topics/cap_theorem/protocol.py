@@ -64,7 +64,7 @@ class Store:
     rejected_earlier: bool = False  # the game remembers this after a heal
 
     @classmethod
-    def new(cls, *sides: Side) -> "Store":
+    def new(cls, *sides: Side) -> Store:
         """Return a store in which every replica has the initial price."""
         return cls(sides, tuple((node, (1, 100)) for side in sides for node in side))
 

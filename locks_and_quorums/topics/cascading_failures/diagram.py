@@ -33,7 +33,7 @@ class State:
     def attempts(self, user: str) -> tuple[str, ...]:
         return self.results[list(SERVICES).index(user)]
 
-    def after(self, pool: Pool, user: str, *attempts: str) -> "State":
+    def after(self, pool: Pool, user: str, *attempts: str) -> State:
         results = (attempts if u == user else self.attempts(u) for u in SERVICES)
         return replace(self, pool=pool, results=tuple(results))
 

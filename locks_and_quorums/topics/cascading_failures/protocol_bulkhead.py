@@ -22,12 +22,12 @@ class Pool:
         limit = self.orders_limit if service == "Orders" else THREADS
         return len(self.blocked) < limit
 
-    def request(self, user: str, service: str) -> "Pool":
+    def request(self, user: str, service: str) -> Pool:
         """Handle a request for "Orders" or "Catalog"."""
         if service == "Orders" and self.admits(service):
             return replace(self, blocked=(*self.blocked, user))
         return self
 
-    def respond(self) -> "Pool":
+    def respond(self) -> Pool:
         """Finish the oldest database query, and release its thread."""
         return replace(self, blocked=self.blocked[1:])

@@ -16,13 +16,13 @@ class Ledger:
         """The number of operations that haven't been compensated."""
         return sum(key not in self.undone for key in self.keys)
 
-    def apply(self, key: str | None) -> "Ledger":
+    def apply(self, key: str | None) -> Ledger:
         """Record an operation, unless it is rejected or repeats a key."""
         if not self.accepts or (key is not None and key in self.keys):
             return self
         return replace(self, keys=(*self.keys, key))
 
-    def undo(self, key: str | None) -> "Ledger":
+    def undo(self, key: str | None) -> Ledger:
         """Compensate an operation. Its key stays used, so a retry can't redo it."""
         if key is None or key not in self.keys:
             return self

@@ -32,11 +32,11 @@ class Circuit:
         """Return whether a call may start."""
         return self.phase(now) != "open" and not self.trial_in_flight
 
-    def started(self, now: float) -> "Circuit":
+    def started(self, now: float) -> Circuit:
         """Record the start of a call that was allowed."""
         return replace(self, trial_in_flight=self.phase(now) == "half-open")
 
-    def ended(self, ok: bool, now: float) -> "Circuit":
+    def ended(self, ok: bool, now: float) -> Circuit:
         """Record a call's result."""
         if self.phase(now) == "open":
             return self  # the call started before the breaker opened

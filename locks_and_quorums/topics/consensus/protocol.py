@@ -33,7 +33,7 @@ class Cluster:
     majorities: bool
     servers: tuple[Server, ...] = (Server(1, leader=True), Server(2), Server(3))
 
-    def updated(self, *changed: Server) -> "Cluster":
+    def updated(self, *changed: Server) -> Cluster:
         """Return the cluster with some servers replaced."""
         by_id = {each.id: each for each in (*self.servers, *changed)}
         return replace(self, servers=tuple(by_id.values()))
@@ -42,7 +42,7 @@ class Cluster:
         """Return the other servers that are running."""
         return [each for each in self.servers if each.id != server.id and not each.down]
 
-    def elect(self, server: Server) -> "Cluster":
+    def elect(self, server: Server) -> Cluster:
         """Have a server try to take over."""
         peers = self.peers(server)
         if not self.majorities:
@@ -52,7 +52,7 @@ class Cluster:
         voters = [replace(p, term=term, leader=False) for p in peers if p.term < term]
         return self.updated(replace(server, term=term, leader=bool(voters)), *voters)
 
-    def book(self, leader: Server, client: str) -> tuple[str, "Cluster"]:
+    def book(self, leader: Server, client: str) -> tuple[str, Cluster]:
         """Return a leader's response to a booking, and the cluster afterward."""
         if leader.seat:
             return "sold out", self

@@ -37,7 +37,7 @@ class State:
     writer: str = ""  # who last wrote the report, tracked only when clients can pause
     overwritten: bool = False  # that write was late, and replaced a newer one
 
-    def having(self, client: Client) -> "State":
+    def having(self, client: Client) -> State:
         """Return the state with one client updated."""
         clients = (client if c.name == client.name else c for c in self.clients)
         return replace(self, clients=tuple(clients))

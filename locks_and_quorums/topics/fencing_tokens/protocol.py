@@ -63,7 +63,7 @@ class State:
     value: int = 0
     highest: int = 0
 
-    def having(self, client: Client) -> "State":
+    def having(self, client: Client) -> State:
         """Return the state with one client updated."""
         if client.name == "Ann":
             return replace(self, ann=client)

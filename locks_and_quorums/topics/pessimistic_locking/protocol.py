@@ -41,7 +41,7 @@ class Rollback:
 
 
 Command = Select | Decrement | Commit | Rollback
-Transaction = Generator[Command, int, None]
+Transaction = Generator[Command, int]
 
 
 @dataclass(frozen=True)
@@ -90,7 +90,7 @@ class Database:
         """Whether some sessions are waiting and none can move."""
         return not self.ready() and any(each.waits_for for each in self.sessions)
 
-    def step(self, session: Session) -> "Database":
+    def step(self, session: Session) -> Database:
         """Run a session's next command, then resume any commands that it unblocks."""
         after = self._execute(session)
         for other in after.sessions:
@@ -98,7 +98,7 @@ class Database:
                 return after.step(other)
         return after
 
-    def _with(self, session: Session) -> "Database":
+    def _with(self, session: Session) -> Database:
         sessions = (session if s.name == session.name else s for s in self.sessions)
         return replace(self, sessions=tuple(sessions))
 
@@ -123,7 +123,7 @@ class Database:
             return replace(session, locks=(), uncommitted=()), CHECK_FAILED
         return replace(session, uncommitted=(*session.uncommitted, (row, value - 1))), 1
 
-    def _execute(self, session: Session) -> "Database":
+    def _execute(self, session: Session) -> Database:
         command = session.next_command
         assert command is not None
         result = 0

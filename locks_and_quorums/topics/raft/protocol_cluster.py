@@ -20,7 +20,7 @@ class Cluster:
     acknowledged: tuple[str, ...] = ()  # commands, as their clients learn of them
 
     @classmethod
-    def new(cls, size: int, election_timeout: Callable[[Server], int]) -> "Cluster":
+    def new(cls, size: int, election_timeout: Callable[[Server], int]) -> Cluster:
         """Return a cluster of followers with empty logs."""
         servers = {server.name: server for server in raft.new_servers(size)}
         timers = {name: election_timeout(server) for name, server in servers.items()}
@@ -35,26 +35,26 @@ class Cluster:
         soonest = min(self.timers.values(), default=0)
         return [name for name, left in self.timers.items() if left == soonest]
 
-    def wait(self, elapsed: int) -> "Cluster":
+    def wait(self, elapsed: int) -> Cluster:
         """Let some milliseconds pass, without firing any timer."""
         timers = {each: max(0, left - elapsed) for each, left in self.timers.items()}
         return replace(self, timers=timers)
 
-    def expire(self, name: str) -> "Cluster":
+    def expire(self, name: str) -> Cluster:
         """Let time pass until a server's timer fires. Earlier timers become overdue."""
         return self.wait(self.timers[name])._after(raft.on_timeout(self.servers[name]))
 
-    def send(self, packet: Packet) -> "Cluster":
+    def send(self, packet: Packet) -> Cluster:
         """Put a client's request, or a duplicate of any message, on the network."""
         return replace(self, in_flight=(*self.in_flight, packet))
 
-    def drop(self, packet: Packet) -> "Cluster":
+    def drop(self, packet: Packet) -> Cluster:
         """Lose a message."""
         in_flight = list(self.in_flight)
         in_flight.remove(packet)
         return replace(self, in_flight=tuple(in_flight))
 
-    def deliver(self, packet: Packet) -> "Cluster":
+    def deliver(self, packet: Packet) -> Cluster:
         """Deliver a message, or lose it if its recipient is down."""
         rest, body = self.drop(packet), packet.body
         if isinstance(body, ClientResponse) and body.success:
@@ -63,7 +63,7 @@ class Cluster:
             return rest
         return rest._after(raft.receive(self.servers[packet.target], packet))
 
-    def settle(self, *isolated: str) -> "Cluster":
+    def settle(self, *isolated: str) -> Cluster:
         """Deliver messages until none is left, losing those of isolated servers."""
         cluster = self
         while cluster.in_flight:
@@ -72,16 +72,16 @@ class Cluster:
             cluster = cluster.drop(packet) if lost else cluster.deliver(packet)
         return cluster
 
-    def crash(self, name: str) -> "Cluster":
+    def crash(self, name: str) -> Cluster:
         """Stop a server."""
         timers = {each: left for each, left in self.timers.items() if each != name}
         return replace(self, timers=timers)
 
-    def restart(self, name: str) -> "Cluster":
+    def restart(self, name: str) -> Cluster:
         """Start a server from what it has on disk."""
         return self._after(Result(raft.restart(self.servers[name]), reset_timer=True))
 
-    def _after(self, result: Result) -> "Cluster":
+    def _after(self, result: Result) -> Cluster:
         server, timers = result.server, dict(self.timers)
         if result.reset_timer and server.role == "leader":
             timers[server.name] = HEARTBEAT_MS

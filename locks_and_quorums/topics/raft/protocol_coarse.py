@@ -43,7 +43,7 @@ class State:
         """Return the server with a name."""
         return next(each for each in self.servers if each.name == name)
 
-    def updated(self, server: Server) -> "State":
+    def updated(self, server: Server) -> State:
         """Return the state after one server has changed."""
         servers = tuple(
             server if each.name == server.name else each for each in self.servers

@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Iterator, Sequence
 from functools import partial
-from typing import Any, TypeVar
+from typing import Any
 
 from locks_and_quorums.grading.answer import Answer, AnswerError, false_if_none
 from locks_and_quorums.grading.scene_sequence import failure
@@ -19,13 +19,12 @@ from .protocol import (
 )
 
 NAME = "when-to-acknowledge"
-T = TypeVar("T")
 FOLLOWERS = ("f1", "f2")
 WRITES = 3
 MAX_STATES = 30_000  # in one search
 
 
-def validated(answer: Answer, name: str, allowed: Sequence[T]) -> Callable[..., T]:
+def validated[T](answer: Answer, name: str, allowed: Sequence[T]) -> Callable[..., T]:
     """Wrap one of the reader's functions, so that each result is checked."""
     line = getattr(getattr(answer.require(name), "__code__", None), "co_firstlineno", 2)
     results: dict[tuple[int, ...], object] = {}

@@ -48,7 +48,7 @@ class State(NamedTuple):
     in_flight: tuple[Request, ...] = ()
     confirmed: frozenset[str] = frozenset()
 
-    def updated(self, number: int, **changes: Any) -> "State":
+    def updated(self, number: int, **changes: Any) -> State:
         """Return the state after one server has changed."""
         servers = list(self.servers)
         servers[number] = servers[number]._replace(**changes)

@@ -6,11 +6,9 @@ time, repeatedly or never.
 
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass, replace
-from typing import Generic, NamedTuple, TypeVar
+from typing import NamedTuple
 
 from .protocol import increment, merge_vectors
-
-Row = TypeVar("Row")
 
 
 class PNCounter(NamedTuple):
@@ -23,16 +21,16 @@ class PNCounter(NamedTuple):
         """Return the total, as far as this replica knows."""
         return sum(self.added) - sum(self.removed)
 
-    def sell(self, leader: int, *, escrow: bool) -> "PNCounter":
+    def sell(self, leader: int, *, escrow: bool) -> PNCounter:
         """Take a unit if one is left: of the leader's own share, with escrow."""
         share = self.added[leader] - self.removed[leader]
         if (share if escrow else self.value()) <= 0:
             return self
         return PNCounter(self.added, increment(self.removed, leader))
 
-    def merge(self, other: "PNCounter") -> "PNCounter":
+    def merge(self, other: PNCounter) -> PNCounter:
         """Combine two replicas."""
-        return PNCounter(*map(merge_vectors, self, other))
+        return PNCounter(*map(merge_vectors, self, other, strict=False))
 
 
 class ORSet(NamedTuple):
@@ -45,36 +43,36 @@ class ORSet(NamedTuple):
         """Return the items with an addition that hasn't been removed."""
         return sorted({item for item, _ in self.added - self.removed})
 
-    def add(self, item: str, tag: str) -> "ORSet":
+    def add(self, item: str, tag: str) -> ORSet:
         """Add an item under a tag that has never been used."""
         return ORSet(self.added | {(item, tag)}, self.removed)
 
-    def remove(self, item: str) -> "ORSet":
+    def remove(self, item: str) -> ORSet:
         """Remove the additions of an item that this replica has seen."""
         observed = {each for each in self.added if each[0] == item}
         return ORSet(self.added, self.removed | observed)
 
-    def merge(self, other: "ORSet") -> "ORSet":
+    def merge(self, other: ORSet) -> ORSet:
         """Combine two replicas."""
         return ORSet(self.added | other.added, self.removed | other.removed)
 
 
 @dataclass(frozen=True)
-class Replicas(Generic[Row]):
+class Replicas[Row]:
     """Each leader's row, and a bit for every update that has reached that leader."""
 
     rows: tuple[Row, ...]
     seen: tuple[int, ...]
     sent: tuple[tuple[int, Row, int], ...] = ()  # sender, row, and its updates
 
-    def store(self, leader: int, row: Row, updates: int) -> "Replicas[Row]":
+    def store(self, leader: int, row: Row, updates: int) -> Replicas[Row]:
         """Return the state in which a leader has a new row and more updates."""
         rows, seen = list(self.rows), list(self.seen)
         rows[leader], seen[leader] = row, seen[leader] | updates
         return Replicas(tuple(rows), tuple(seen), self.sent)
 
 
-def steps(
+def steps[Row](
     state: Replicas[Row],
     update: Callable[[Row, int], Row],
     merge: Callable[[Row, Row, int], Row],

@@ -44,7 +44,7 @@ class Carts:
         """Whether the leaders are disconnected."""
         return "disconnect" in self.used and "reconnect" not in self.used
 
-    def after(self, move: str, carts: tuple[ORSet, ...]) -> "Carts":
+    def after(self, move: str, carts: tuple[ORSet, ...]) -> Carts:
         """Return the next state, in which connected leaders have merged their carts."""
         state = Carts(carts, self.used | {move})
         if state.is_cut:

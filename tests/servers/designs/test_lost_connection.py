@@ -30,7 +30,7 @@ def placing(before_commit=lambda: None):
         before_commit()
         try:
             await transaction.commit()
-        except (ConnectionError, asyncpg.PostgresConnectionError):
+        except ConnectionError, asyncpg.PostgresConnectionError:
             try:
                 await transaction.rollback()
             except asyncpg.InterfaceError:

@@ -91,7 +91,7 @@ async def on_postgres(server, calls):
     async def outcome(expression, *args):
         try:
             return with_type(await db.fetchval(f"SELECT {expression}", *args))
-        except (asyncpg.SyntaxOrAccessError, asyncpg.DataError):
+        except asyncpg.SyntaxOrAccessError, asyncpg.DataError:
             return ERROR
 
     try:

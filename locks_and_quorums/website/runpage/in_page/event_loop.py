@@ -6,10 +6,7 @@ can't wait on it. This one blocks, which is fine in a worker, and has timers but
 
 import asyncio
 import time
-from collections.abc import Callable, Coroutine
-from typing import Any, TypeVar
-
-T = TypeVar("T")
+from collections.abc import Awaitable, Callable
 
 
 class TimerSelector:
@@ -35,8 +32,8 @@ class TimerLoop(asyncio.BaseEventLoop):
         """Do nothing, because no other thread needs to wake the loop."""
 
 
-def run(
-    main: Coroutine[Any, Any, T],
+def run[T](
+    main: Awaitable[T],
     *,
     debug: bool | None = None,
     loop_factory: Callable[[], asyncio.AbstractEventLoop] | None = None,
