@@ -17,7 +17,10 @@ PYPI_NAMES = {
     "jupyterhub-base": "jupyterhub",
     "nbconvert-core": "nbconvert",
     "python-fastjsonschema": "fastjsonschema",
+    "python-tzdata": "tzdata",
 }
+# Two aren't Python packages, and no test depends on certifi's version.
+UNPINNED = {"cpython", "icu", "certifi"}
 
 
 def constraints(wheel: Path) -> str:
@@ -28,7 +31,7 @@ def constraints(wheel: Path) -> str:
     pins = sorted(
         f"{PYPI_NAMES.get(name, name)}=={version}"
         for name, version in PACKAGE.findall(lock)
-        if name != "cpython"
+        if name not in UNPINNED
     )
     release = wheel.name.split("-")[1]
     guide = "docs/maintaining/compatibility.md"
