@@ -8,7 +8,7 @@ from markdown_it.common.utils import escapeHtml
 from mdit_py_plugins.dollarmath import dollarmath_plugin
 from pygments import highlight
 from pygments.formatters import HtmlFormatter
-from pygments.lexers import get_lexer_by_name
+from pygments.lexers import get_lexer_by_alias
 
 from locks_and_quorums.browser.mathematics import mathml
 
@@ -37,7 +37,7 @@ def math(latex, options=None):
 
 def code(text, lang):
     """Highlighted code; a `pre` of its own that the copy button leaves alone."""
-    lexer = get_lexer_by_name(lang, stripnl=False)
+    lexer = get_lexer_by_alias(lang, stripnl=False)
     tokens = highlight(text, lexer, HtmlFormatter(nowrap=True))
     return f'<pre class="highlight sc-code" tabindex="0">{tokens.rstrip()}</pre>'
 
