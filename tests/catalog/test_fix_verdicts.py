@@ -54,6 +54,7 @@ FIX_AT_WORK = {
     "transactional-outbox": "finds an unsent row.*publishes",
     "two-carts": "doesn't know yet.*The link is back",
 }
+TEMPLATES_FIX = "holds her read.*catches up"  # a new simulation starts with it
 DOCUMENT = """
 const node = (children) => ({ children, append: (...more) => children.push(...more) });
 globalThis.document = { createElement: () => node([]) };
@@ -97,7 +98,8 @@ def test_every_sentence_is_true_of_a_random_run(name):
             assert not (is_lost and (is_won or "Solvable" in said)), each
             assert is_won or is_lost or not each["isOver"], each
             if each["kind"] == "fix" and is_won:
-                assert re.search(FIX_AT_WORK[name], each["story"]), each
+                at_work = FIX_AT_WORK.get(name, TEMPLATES_FIX)
+                assert re.search(at_work, each["story"]), ("see FIX_AT_WORK", each)
             elif each["kind"] == "fix" and is_lost:
                 assert re.search(r"to try it\. \w", said), "it needs a hint"
             elif is_lost:
