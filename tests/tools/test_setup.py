@@ -165,7 +165,7 @@ def test_where_npm_is_not_to_be_had_that_is_one_line_and_no_fault(from_npm):
     assert from_npm() == (
         ["pip"],
         False,
-        "skipped: Running. Install nodejs 18 or later, and npm; run make again.\n",
+        "skipped: Running. Install nodejs 26 or later, and npm; run make again.\n",
     )
 
 

@@ -203,7 +203,7 @@ def test_a_sections_task_lists_its_route_from_the_top(lab):
     lab.run_all()
     miss_in_a_quiz(lab, "D5q")
     plan = visit(lab, "progress")
-    set_plan(plan, days=1, minutes=90)
+    set_plan(plan, days=1, minutes=45)
     row = plan.locator(".st-today li", has=lab.page.locator(f"a[href*='{name}.']"))
     expect(row).to_contain_text("Study a section")
     row.locator("a").click()
