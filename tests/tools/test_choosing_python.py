@@ -103,6 +103,16 @@ def test_the_order_of_preference(laptop, python3, others, uv, chosen):
     assert (laptop.checkout / "asked").exists() == (not others)
 
 
+def test_an_environment_on_an_older_python_is_outdated(set_up):
+    set_up.add_python("old", "3.11")
+    (set_up.venv / "bin/python").unlink()
+    (set_up.venv / "bin/python").symlink_to(set_up.bin / "old")
+    (set_up.venv / "pyvenv.cfg").write_text("version = 3.11.7\n")
+
+    told = set_up.run("sh", "tools/setup.sh", "why_outdated").stdout
+    assert "a newer Python than .venv's 3.11" in told
+
+
 @pytest.mark.slow
 def test_a_working_environment_stays(set_up):
     set_up.add_python("other", NEWEST)
