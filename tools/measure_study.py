@@ -59,7 +59,7 @@ RESPONSE = """async (element) => {
   await new Promise((done) => requestAnimationFrame(() => setTimeout(done)));
   return performance.now() - start;
 }"""
-BUTTONS = {"start": "Start review", "answer": "know", "undo": "Undo", "stop": "Stop"}
+BUTTONS = {"start": "Start review", "answer": "know", "stop": "Stop"}
 
 
 def measurements(site: Path) -> dict[str, float]:
