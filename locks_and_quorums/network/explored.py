@@ -1,13 +1,22 @@
 """What a search found, and the bounds within which that holds."""
 
+# The simulator has no annotations.
+# mypy: allow-untyped-calls
+
 from dataclasses import dataclass
+from typing import Any
 
+from locks_and_quorums.simulator.interleavings.execution import ScheduleError
 from locks_and_quorums.simulator.interleavings.found import Found
+from locks_and_quorums.simulator.interleavings.printing import silenced
 
-from .interleaving import Setup
+from .counterexamples import played, spellings
+from .interleaving import Interleaving
+from .judge import Judge
+from .setup import ANY_LENGTH, Setup
 from .world import ModelWorld
 
-DEFAULT_DELAY = 1_000_000  # longer than a lease, whether in seconds or milliseconds
+REPLAYS = 100  # of a failure in a model whose random values no seed decides
 
 
 @dataclass(frozen=True, repr=False)
@@ -16,8 +25,8 @@ class Explored(Found):
 
     world: ModelWorld
     bounds: str
-    unjudged: str = ""  # what `bad` raised for a run in which a client never finished
-    real_time: str = ""  # a line that measured time on the real clock
+    reason: str = ""  # why it can't pass, however many runs do
+    is_deadlock: bool = False  # whether that is the failure, and no check found one
     lacks_only_late_responses: bool = False
     states: int = 0  # if it merged equal states, and so counts one run for each ending
 
@@ -29,69 +38,168 @@ class Explored(Found):
     @property
     def ok(self) -> bool | None:
         """True if every interleaving passes, False if one fails, None if unknown."""
-        ok: bool | None = super().ok
-        return None if ok and (self.unjudged or self.real_time) else ok
+        if self.shortest is not None:
+            return False
+        return True if self.complete and not self.reason else None
+
+    @property
+    def only_deadlocks(self) -> bool:
+        """Whether it passes, although a client can be left waiting by a crash."""
+        return bool(self.ok and self.deadlocks)
 
     @property
     def is_cut_short(self) -> bool:
-        """Whether the limit kept the search from trying every order of requests."""
-        return not (self.complete or self.lacks_only_late_responses)
+        """Whether the limit is what kept the search from trying every order."""
+        is_told = self.ok is None and (self.reason or self.lacks_only_late_responses)
+        return not (self.complete or self.states or is_told)
 
     @property
     def doubt(self) -> str:
         """Why a search that found no failure is inconclusive."""
         if self.is_cut_short:
             return super().doubt
-        if self.real_time:
-            return (
-                "the real clock doesn't advance with simulated time, so use `now()` "
-                f"instead ({self.real_time})"
-            )
-        if self.unjudged:
-            return f"the verdict raised {self.unjudged} with a client still waiting"
+        return self.reason or (
+            "there are too many late responses and lost messages to try them all, "
+            "although every order of requests passes"
+        )
+
+
+def explored(
+    judge: Judge,
+    found: Found,
+    about_merging: str = "",
+    states: int = 0,
+    lacks_only_late_responses: bool = False,
+) -> Explored:
+    """Run the example that a search has picked, and word its result."""
+    setup, fields = judge.setup, vars(found).copy()
+    has_failed = found.shortest is not None or bool(judge.deadlocks)
+    with silenced(found.question):
+        printed, is_confirmed = _spelled(
+            judge, judge.example(found.shortest), has_failed
+        )
+    world = _drawn(judge, printed)
+    is_deadlock = is_confirmed and found.shortest is None
+    if is_confirmed:
+        count = judge.deadlocks if is_deadlock else found.bad_schedules
+        fields |= {"shortest": printed, "bad_schedules": count}
+        bounds = _about_the_failure(setup, world, found.complete or bool(states))
+    else:
+        fields |= {"shortest": None, "bad_schedules": 0}
+        bounds = _about_the_rest(setup)
+        if judge.unanswered:  # a real client would see its connection break
+            bounds = f"In some, a crash leaves a client without its response. {bounds}"
+    bounds = f"{about_merging} {bounds}".strip()
+    share = f"{'all' if found.complete else 'only'} {found.schedules:,} interleavings"
+    if states:
+        share = "all interleavings" if found.complete else "up to the first failure"
+    covered = f"{share}. {bounds}"
+    fields |= {"covered": covered.strip(), "outcomes": dict(judge.outcomes)}
+    fields["deadlocks"] -= judge.unanswered
+    own: dict[str, Any] = {
+        "reason": "" if is_confirmed else _reason(setup, has_failed),
+        "is_deadlock": is_deadlock,
+        "lacks_only_late_responses": lacks_only_late_responses,
+    }
+    return Explored(**fields, **own, world=world, bounds=bounds, states=states)
+
+
+def _spelled(judge: Judge, schedule: str, has_failed: bool) -> tuple[str, bool]:
+    """Give a run's steps their times. Also say if it fails as printed, every time."""
+    setup, zone = judge.setup, judge.setup.zone
+    setup.sees_finishing = True  # so that nothing starts over
+    if setup.is_timed and setup.delay == ANY_LENGTH:
+        run = Interleaving(setup, schedule + ".")
+        timeline: Any = run.shared.timeline
+        timeline.witness = timeline.zone
+        Judge(setup, judge.checks).fails()
+        zone = timeline.witness
+    options = list(dict.fromkeys(spellings(setup, schedule, zone)))
+    replays = REPLAYS if setup.chance.is_unseeded else 1
+    for printed in options if has_failed else ():
+        if all(_fails(judge, printed) for _ in range(replays)):
+            return printed, True
+    return options[0], False
+
+
+def _fails(judge: Judge, printed: str) -> bool:
+    try:
+        return Judge(played(judge.setup, printed).setup, judge.checks).fails()
+    except ScheduleError:
+        return False
+
+
+def _drawn(judge: Judge, printed: str) -> ModelWorld:
+    """Run one interleaving for the picture, with the model's own output."""
+    try:
+        run = played(judge.setup, printed)
+    except ScheduleError:  # chance or a float's last bit has taken it elsewhere
+        run = played(judge.setup, "")
+    Judge(run.setup, judge.checks).fails()
+    return run.shared
+
+
+def _reason(setup: Setup, has_failed: bool) -> str:
+    if setup.chance.line:
         return (
-            "there are too many late responses to try them all, although every order "
-            "of requests passes"
+            f"a random value may decide what happens ({setup.chance.line}), so use a "
+            "fixed value there, and search once for each that matters"
         )
+    if line := setup.real_clock.deciding_line(setup.lines or []):
+        return (
+            "the real clock doesn't advance with simulated time, so use `now()` "
+            f"instead ({line})"
+        )
+    if setup.lost_track:
+        return (
+            f"the search can't follow the time ({setup.lost_track}), so only add, "
+            "subtract and compare times, as in `now() < start + 60`"
+        )
+    if has_failed:
+        return "a run fails with exact times, but not with Python's rounded ones"
+    if setup.unjudged:
+        return f"the verdict raised {setup.unjudged} with a client still waiting"
+    return ""
 
 
-def bounds_of(setup: Setup, found: Found, sampled: int) -> str:
-    """Say what the search varied besides the order, and what it didn't."""
-    said = ["Lost messages and late responses to clients weren't tried."]
-    if sampled:
+def _about_the_failure(setup: Setup, world: ModelWorld, is_needed: bool) -> str:
+    said = [_about_the_delay(setup)] * (setup.delay != ANY_LENGTH)
+    if world.has_losses:
+        # Unless it has tried the same run with every message arriving, it can't know.
+        which = "This failure needs" if is_needed else "Every failure found has"
         said.append(
-            f"Late responses to servers were only sampled, in {sampled:,} more runs."
+            f"{which} a lost message. If yours are resent until they arrive, even "
+            "after a crash, pass reliable=True."
         )
-    if setup.is_delayed:
-        said.insert(0, _about_the_delay(setup.delay, found))
-    elif setup.has_alarms or not setup.delay:
-        said.append("Only sleeps and timeouts take time.")
-    if setup.random_line:
-        said.append("Other random values weren't searched.")
-    return " ".join(said)
+    return " ".join(said).strip()
 
 
-def _about_the_delay(delay: float, found: Found) -> str:
-    said = f"A delay of {delay:,} was tried at every step."
-    if found.ok and delay == DEFAULT_DELAY:
-        said += (
-            " One long jump passes every deadline at once, so also try a `delay` just "
-            "above your shortest lease or timeout."
-        )
-    return said
+def _about_the_rest(setup: Setup) -> str:
+    """Say what the search varied besides the order, and what it didn't."""
+    left = ["lost messages"] * (not setup.is_lossy) + ["duplicated messages"]
+    left += ["a second crash"] * bool(setup.failures)
+    left += ["clocks that disagree"] * setup.is_timed
+    return f"{_about_the_delay(setup)} Not tried: {', '.join(left)}.".lstrip()
 
 
-def too_many_states(setup: Setup, limit: int) -> str:
+def _about_the_delay(setup: Setup) -> str:
+    if not setup.is_timed:
+        return ""
+    if setup.delay == ANY_LENGTH:
+        return "Pauses of every length were tried at every step."
+    if setup.delay:
+        return f"A delay of {setup.delay:,} was tried at every step, and no other."
+    return "Only sleeps and timeouts take time."
+
+
+def too_many_states(limit: int) -> str:
     """Say how to make a search smaller, which helps more than a higher limit."""
-    said = [
+    return (
         "There were also too many states to visit. Each client, server, retry and "
         "timeout multiplies them, so try the smallest system that could fail, and have "
-        "clients return only what the check needs."
-    ]
-    if setup.is_delayed:
-        said.append("To leave out the delay, pass `delay=0`.")
-    said.append(f"To search further, pass `explore` a `limit` above {limit:,}.")
-    return " ".join(said)
+        "clients return only what the check needs. To search further, pass `explore` a "
+        f"`limit` above {limit:,}."
+    )
 
 
 def declined(reason: str, function: str, limit: int) -> str:

@@ -4,6 +4,7 @@ import gc
 import inspect
 from asyncio import CancelledError, InvalidStateError
 from collections.abc import Callable, Coroutine, Generator
+from contextvars import Context
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any, NoReturn, Self, TypeVar
 
@@ -33,6 +34,10 @@ class Turn:
 
     def __await__(self) -> Generator[Self]:
         yield self
+
+
+def _cancelled(msg: object) -> CancelledError:
+    return CancelledError() if msg is None else CancelledError(msg)
 
 
 class Future:
@@ -76,9 +81,9 @@ class Future:
             raise error
         return self.value
 
-    def cancel(self) -> bool:
+    def cancel(self, msg: object = None) -> bool:
         """Stop waiting for it. Return False if it's too late."""
-        return self.settle(error=CancelledError())
+        return self.settle(error=_cancelled(msg))
 
     def settle(self, value: object = None, error: BaseException | None = None) -> bool:
         """Finish and wake whatever waits for it, unless it has finished already."""
@@ -98,26 +103,40 @@ class Future:
             self.callbacks.append((scheduler, callback))
 
 
+class Reply(Future):
+    """The response to a request."""
+
+    server: str
+    asker: Task
+
+
 class Task(Future):
     """Work that runs alongside its client's or server's other work. Can be awaited."""
 
-    def __init__(self, scheduler: Scheduler, call: Call[Any], is_root: bool) -> None:
+    owner: Gathering | None = None  # if that has started it, and nothing else has it
+    is_straggler = False  # whether the quorum that started it has gone on without it
+
+    def __init__(
+        self, scheduler: Scheduler, call: Call[Any], is_root: bool, context: Context
+    ) -> None:
         super().__init__(scheduler)
-        self.coroutine = call
+        self.coroutine, self.context = call, context
         self.is_root = is_root  # a client, a `main` or a request, which nothing awaits
         self.condition: Callable[[], object] | None = None
         self.cancellations = 0
         self._awaited: Future | None = None
         self._must_cancel = False
+        self._msg: object = None  # of the latest `cancel`
 
     def __repr__(self) -> str:
         return f"task {getattr(self.coroutine, '__name__', '')}"
 
-    def cancel(self) -> bool:
+    def cancel(self, msg: object = None) -> bool:
         """Raise `CancelledError` where it waits. Requests already sent still arrive."""
         if self.is_done or self not in self.scheduler.tasks:  # or lost in a crash
             return False
         self.cancellations += 1
+        self._msg = msg
         # It may be holding calls that it would have gone on to await.
         call: Any = self.coroutine
         while inspect.iscoroutine(call):
@@ -127,7 +146,7 @@ class Task(Future):
         return True
 
     def _interrupt(self) -> None:
-        self._must_cancel = not (self._awaited and self._awaited.cancel())
+        self._must_cancel = not (self._awaited and self._awaited.cancel(self._msg))
         if self.condition:
             self.condition = None
             self.scheduler.ready.append(self.advance)
@@ -140,13 +159,13 @@ class Task(Future):
         must_cancel, self._must_cancel = self._must_cancel, False
         try:
             if must_cancel:
-                awaited = self.coroutine.throw(CancelledError())
+                awaited = self.context.run(self.coroutine.throw, _cancelled(self._msg))
             else:
-                awaited = self.coroutine.send(None)
+                awaited = self.context.run(self.coroutine.send, None)
         except StopIteration as stop:
             if stop.value is not None:
                 refuse_calls_in(stop.value)
-            self._end(stop.value, CancelledError() if self._must_cancel else None)
+            self._end(stop.value, _cancelled(self._msg) if self._must_cancel else None)
         except (Exception, CancelledError) as error:
             if self._ends_the_run(error):
                 raise
@@ -188,7 +207,7 @@ class Gathering(Future):
         super().__init__(scheduler)
         self._children, self._return_exceptions = children, return_exceptions
         self._unfinished = dict.fromkeys(children)
-        self._is_cancelled = False
+        self._cancellation: CancelledError | None = None
         self._line = readers_line()
         for child in self._unfinished:
             child.when_done(scheduler, lambda child=child: self._collect(child))  # type: ignore[misc]
@@ -209,12 +228,13 @@ class Gathering(Future):
     def __bool__(self) -> bool:
         return True
 
-    def cancel(self) -> bool:
+    def cancel(self, msg: object = None) -> bool:
         """Cancel the tasks that haven't finished, and end once they have."""
         if self.is_done:
             return False
-        cancelled = [child.cancel() for child in self._unfinished]
-        self._is_cancelled |= any(cancelled)
+        cancelled = [child.cancel(msg) for child in self._unfinished]
+        if any(cancelled):
+            self._cancellation = _cancelled(msg)
         return any(cancelled)
 
     def _collect(self, child: Future) -> None:
@@ -225,4 +245,4 @@ class Gathering(Future):
                 self.scheduler.failed.append(self)
         elif not self._unfinished:
             results = [each.error or each.value for each in self._children]
-            self.settle(results, CancelledError() if self._is_cancelled else None)
+            self.settle(results, self._cancellation)

@@ -1,13 +1,11 @@
-"""Find the real clock and randomness in a model, neither of which a run controls."""
+"""Find the real clock in a model, which doesn't advance with simulated time."""
 
-import os
 import re
-import sys
 import time
-from collections.abc import Callable, Iterable, Iterator
-from random import Random
+from collections.abc import Iterable, Iterator
 from types import FrameType
 
+from .calls import is_a_library
 from .mentions import Line, lines_in, mentions
 from .slips import Slip
 
@@ -20,7 +18,10 @@ CALENDARS = ("datetime.now", "datetime.utcnow", "datetime.today")
 COMPARISONS = {"<", ">"}
 LOGGER = re.compile(r"(\w*_|get)?log(ger|ging)?", re.IGNORECASE)
 LOG_LEVELS = {"debug", "info", "warning", "error", "exception", "critical"}
-RANDOM_MODULES = {"random", "secrets", "uuid"}
+ADVICE = (
+    "the real clock doesn't advance with simulated time. Use `now()` from "
+    "locks_and_quorums.network."
+)
 
 
 def _is_a_clock(value: object) -> bool:
@@ -30,10 +31,11 @@ def _is_a_clock(value: object) -> bool:
     return is_calendar or any(value is each for each in CLOCKS)
 
 
-def refuse_real_time(roots: Iterable[object]) -> None:
+def refuse_real_time(roots: Iterable[object]) -> list[Line]:
     """Raise if some code sleeps in real time, or measures time on the real clock.
 
     A timestamp that is only stored, printed or compared with another does no harm.
+    Returns the code's lines.
     """
     lines, clocks = [], []
     for line, values in mentions(roots):
@@ -45,49 +47,53 @@ def refuse_real_time(roots: Iterable[object]) -> None:
         lines.append(line)
         clocks += [line] * any(map(_is_a_clock, values))
     for clock, _ in _measurements(clocks, lines):
-        raise Slip(
-            f"{clock}: the real clock doesn't advance with simulated time. Use "
-            "`now()` from locks_and_quorums.network."
-        )
+        raise Slip(f"{clock}: {ADVICE}")
+    return lines
 
 
-def real_time_in(play: Callable[[], object], roots: Iterable[object]) -> str:
-    """Return a line that decides by the real clock during a call, as a lease does.
+class RealClock:
+    """Watches a model's calls, which also finds a clock that was passed in."""
 
-    Watching finds a clock that was passed in, but makes the call several times slower.
-    """
-    clocks: list[Line] = []
-    lines = dict.fromkeys(line for line, _ in mentions(roots))
+    def __init__(self) -> None:
+        self.readings: dict[Line, None] = {}
+        self._callers: set[tuple[object, ...]] = set()
 
-    def on_event(frame: FrameType, event: str, function: object) -> None:
-        if event == "c_call" and _is_a_clock(function):
-            for line in _receivers(frame):
-                clocks.append(line)
-                lines.update(dict.fromkeys(lines_in(line.code)))
+    def notice(self, frame: FrameType, function: object) -> bool:
+        """Note a call if it reads the real clock, and say whether it does."""
+        if not _is_a_clock(function):
+            return False
+        back = frame.f_back or frame
+        caller = frame.f_code, frame.f_lasti, back.f_code, back.f_lasti
+        if caller not in self._callers:
+            self._callers.add(caller)
+            self.readings |= dict.fromkeys(_receivers(frame))
+        return True
 
-    if sys.getprofile() is None:  # or a profiler couldn't be put back
-        sys.setprofile(on_event)
-        try:
-            play()
-        finally:
-            sys.setprofile(None)
-    found = _measurements(dict.fromkeys(reversed(clocks)), lines)
-    return next((str(clock) for clock, used in found if used & COMPARISONS), "")
+    def deciding_line(self, model: list[Line]) -> str:
+        """Return a line that has decided something by it, as a lease does."""
+        if not self.readings:
+            return ""
+        lines = dict.fromkeys(model)
+        lines |= dict.fromkeys(x for each in self.readings for x in lines_in(each.code))
+        found = _measurements(reversed(self.readings), lines)
+        return next((str(clock) for clock, used in found if used & COMPARISONS), "")
 
 
 def _receivers(frame: FrameType | None) -> Iterator[Line]:
     """Yield the model's line that is running, and those to which it returns a value."""
-    while frame and not _is_a_library(frame):
+    while frame and not is_a_library(frame):
         code, number = frame.f_code, frame.f_lineno
         here = [x for x in lines_in(code) if x.code == code and x.number == number]
         yield from here
         frame = frame.f_back if any(code.co_name in x.writes for x in here) else None
 
 
-def _is_a_library(frame: FrameType) -> bool:
-    package = frame.f_globals.get("__name__", "").partition(".")[0]
-    is_installed = "site-packages" in frame.f_code.co_filename
-    return is_installed or package in (*sys.stdlib_module_names, "locks_and_quorums")
+def is_printing(frame: FrameType) -> bool:
+    """Say whether some code is only wording a remark, a log's line or an error."""
+    return any(
+        line.number <= frame.f_lineno <= line.last and (line.raises or _is_output(line))
+        for line in lines_in(frame.f_code)
+    )
 
 
 def _is_output(line: Line) -> bool:
@@ -117,16 +123,3 @@ def _lines_fed_by(source: Line, lines: list[Line]) -> list[Line]:
         names.discard("self")
         fed += [each for each in lines if each.reads & names and each not in fed]
     return fed
-
-
-def _is_random(value: object) -> bool:
-    if value is os.urandom or isinstance(getattr(value, "__self__", value), Random):
-        return True
-    module = getattr(value, "__module__", None) if callable(value) else None
-    return isinstance(module, str) and not RANDOM_MODULES.isdisjoint(module.split("."))
-
-
-def random_line(roots: Iterable[object]) -> str:
-    """Return the first line of some code that may draw a random value, if any does."""
-    lines = (line for line, values in mentions(roots) if any(map(_is_random, values)))
-    return str(next(lines, ""))

@@ -5,7 +5,6 @@ import inspect
 from collections import deque
 from collections.abc import Callable, Iterable, Iterator
 from itertools import count
-from random import Random
 from typing import Any
 
 from locks_and_quorums.simulator.naming import line_of
@@ -62,18 +61,13 @@ class Leftovers:
 
 
 class SampleLeftovers(Leftovers):
-    """Also watches generators, but not what only a measure or `latency` collects."""
+    """Also watches counters, but not what only a measure or `latency` collects."""
 
     def __init__(self, system: Callable[[], object], code: list[object]) -> None:
         super().__init__(system)
         self.variables: set[str] = set()
         self.names: set[str] = set()  # also of attributes and parameters
-        for line, values in mentions([*code, self.function]):
-            if any(map(_is_numpys_generator, values)):
-                raise Slip(
-                    f"{line}: a row's seed doesn't decide what NumPy draws. Use the "
-                    "`random` module, as in `random.uniform(0, 5)`."
-                )
+        for line, _ in mentions([*code, self.function]):
             names = line.reads | line.writes
             self.names |= names
             self.variables |= names - {*line.code.co_varnames, *line.code.co_cellvars}
@@ -83,25 +77,19 @@ class SampleLeftovers(Leftovers):
         state = {}
         for name, value in self._variables():
             owner, _, last = name.rpartition(".")
-            if last in (self.names if owner else self.variables):
-                data = value.getstate() if type(value) is Random else value
-                if isinstance(data, (*DATA, count)):
-                    state[name] = repr(data)
+            is_mentioned = last in (self.names if owner else self.variables)
+            if is_mentioned and isinstance(value, (*DATA, count)):
+                state[name] = repr(value)
         return state
 
     def _may_be_the_models(self, name: str) -> bool:
         return name in self.variables or super()._may_be_the_models(name)
 
 
-def _is_numpys_generator(value: object) -> bool:
-    owner = value.__self__ if callable(value) and hasattr(value, "__self__") else value
-    return type(owner).__module__.startswith("numpy.random")
-
-
 def _parts(name: str, value: Any, module: object) -> Iterator[tuple[str, object]]:
     """Yield a variable, and what is in it if it's one of the model's own things."""
     is_the_models = getattr(value, "__module__", None) == module
-    if isinstance(value, (*DATA, count, Random)) or is_the_models:
+    if isinstance(value, (*DATA, count)) or is_the_models:
         yield name, value
     if is_the_models and inspect.isfunction(value):
         for parameter in inspect.signature(value).parameters.values():

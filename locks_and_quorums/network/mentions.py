@@ -30,6 +30,8 @@ class Line:
     writes: set[str] = field(default_factory=set)  # and its function, if it returns
     operators: set[str] = field(default_factory=set)  # except one that joins lists
     collects: bool = False  # whether it builds a list, a tuple or a dict
+    raises: bool = False
+    last: int = 0  # the line on which the calls that begin here end
 
     def __str__(self) -> str:
         return line_of(self.code.co_filename, self.number)
@@ -39,6 +41,9 @@ class Line:
         kind, value = instruction.opname, instruction.argval
         names = value if isinstance(value, tuple) else (value,)  # 3.13 pairs them
         self.collects |= kind in COLLECTIONS
+        self.raises |= kind == "RAISE_VARARGS"
+        end = instruction.positions and instruction.positions.end_lineno
+        self.last = max(self.last, (end or 0) * kind.startswith(("CALL", "RAISE")))
         if kind == "STORE_ATTR" and self.collects:
             return  # a timestamp in a record doesn't make the whole record a time
         if kind == "COMPARE_OP" or (

@@ -22,12 +22,11 @@ _ONE_AT_A_TIME = threading.RLock()
 def borrowing() -> Iterator[None]:
     """Restore what each step changes, since an interrupt can land in its `finally`."""
     with _ONE_AT_A_TIME:
-        host, world, stdout = RUNNING.get(), SEARCHED.get(), sys.stdout
+        world, stdout = SEARCHED.get(), sys.stdout
         loop = asyncio._get_running_loop()
         try:
             yield
         finally:
-            RUNNING.set(host)
             SEARCHED.set(world)
             sys.stdout = stdout
             asyncio._set_running_loop(loop)

@@ -3,12 +3,9 @@
 import asyncio
 import gc
 import logging
-import random
 import re
-import secrets
 import sys
 import time
-import uuid
 from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
 from time import monotonic
@@ -230,6 +227,7 @@ def test_a_stored_timestamp_costs_no_verdict(method):
         return {"Ann": getattr(log, method)(), "Log": log}
 
     assert net.run(system).results == {"Ann": 0}
+    assert net.sample(system, lambda world: world.results, runs=3)[2]["Ann"] == 0
     assert net.explore(system, lambda world: world.results["Ann"]).ok
 
 
@@ -269,60 +267,22 @@ def test_a_lease_on_a_real_clock_that_was_handed_in_does_not_pass(given):
     assert found.ok is None
     assert re.search(r"inconclusive.*`now\(\)`.*Line \d+.*self.timer", repr(found))
     assert search_lease(net.now).ok is False
-    assert sys.getprofile() is None
+    assert not any(map(sys.monitoring.get_tool, [3, 4]))
+
+
+@pytest.mark.parametrize("given", [(), (clock,), (Calendar().seconds,)])
+@pytest.mark.parametrize("play", [net.run, lambda s: net.sample(s, lambda w: {})])
+def test_a_run_or_a_rate_on_a_real_clock_is_refused(play, given):
+    def system():
+        lease = Lease(*given)
+        return {"Ann": lease.acquire(), "Lease": lease}
+
+    with pytest.raises(net.ModelError, match=r"self.timer.*Use `now\(\)`"):
+        play(system)
 
 
 def test_a_failure_stands_on_any_clock():
     assert search_lease(bad=lambda world: world.results["Ann"]).ok is False
-
-
-# Randomness.
-
-
-@pytest.mark.parametrize(
-    "coin",
-    [
-        lambda: random.choice([0, 1]),
-        lambda: random.Random().random() < 0.5,
-        lambda: secrets.randbits(1),
-    ],
-)
-@pytest.mark.parametrize("changes", ["the requests", "the verdict"])
-def test_a_search_refuses_randomness_that_matters(coin, changes):
-    async def client(store):
-        if changes == "the verdict":
-            return coin()
-        return await store.get() if coin() else None
-
-    with pytest.raises(net.ModelError, match=r"`lambda: .*a random value changes"):
-        net.explore(system_of(client), lambda world: world.results["Ann"])
-
-
-def test_a_random_token_is_harmless():
-    async def client(store):
-        token = uuid.uuid4(), random.random()
-        await store.put(token)
-        return await store.get() != token
-
-    found = net.explore(system_of(client), lambda world: world.results["Ann"])
-
-    assert found.ok
-    assert "Other random values weren't searched" in found.bounds
-
-
-def test_seeding_in_the_system_works_as_the_advice_says():
-    async def client(store):
-        return await store.get() if random.choice([0, 1]) else None
-
-    def system():
-        random.seed(1)
-        return system_of(client)()
-
-    state = random.getstate()
-    try:
-        assert net.explore(system).ok
-    finally:
-        random.setstate(state)
 
 
 # Objects that two servers share.

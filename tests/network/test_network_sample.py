@@ -1,11 +1,17 @@
 """`sample` gives a row for each seeded run, and `run` plays that row again."""
 
 import gc
+import math
+import os
 import random
+import secrets
 import signal
 import sys
+import uuid
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import suppress
 from itertools import count
+from uuid import uuid4
 
 import numpy as np
 import pandas as pd
@@ -14,6 +20,7 @@ from bounded_staleness import cluster, freshness, latency_of
 
 from locks_and_quorums import network as net
 from locks_and_quorums import progress_line as progress
+from locks_and_quorums.figures import picture
 
 
 class Store(net.Server):
@@ -63,7 +70,7 @@ def test_a_seed_gives_the_same_rows_on_every_python():
 
     assert rows == [
         {"Ann": 0.517117228, "seed": 695425564},
-        {"Ann": 0.47101360999999997, "seed": 695425565},
+        {"Ann": 0.47101361, "seed": 695425565},
     ]
 
 
@@ -100,14 +107,105 @@ def test_the_readers_own_random_values_are_left_alone():
     assert random.getstate() == state
 
 
-def test_a_model_that_seeds_random_still_gets_other_delays():
-    def seeded():
-        random.seed(1)
+@pytest.mark.parametrize(
+    ("draw", "said"),
+    [
+        (lambda: (random.seed(1), random.random()), "Remove it"),
+        (lambda: random.Random(1).random(), "from the `random` module"),
+        (lambda: np.random.default_rng(1).random(), "from the `random` module"),
+        (lambda: secrets.randbelow(2), "from the `random` module"),
+    ],
+)
+def test_a_draw_that_would_give_a_wrong_rate_or_row_is_refused(draw, said):
+    def drawing():
+        draw()
         return system()
 
-    rows = net.sample(seeded, results, runs=5, latency=jitter)
+    with pytest.raises(net.ModelError, match=rf"`\(lambda: .*{said}"):
+        net.sample(drawing, results)
 
-    assert len({row["Ann"] for row in rows}) == 5
+
+@pytest.mark.parametrize(
+    "token",
+    [lambda: uuid.uuid4().hex, lambda: uuid4().hex, lambda: secrets.token_hex()],
+)
+def test_a_seed_decides_a_token(token):
+    async def client():
+        return token()
+
+    rows = net.sample(lambda: {"Ann": client()}, results, runs=400)
+    again = net.run(lambda: {"Ann": client()}, seed=rows[77]["seed"])
+
+    assert 160 < sum(row["Ann"] < "8" for row in rows) < 240
+    assert again.results["Ann"] == rows[77]["Ann"]
+    assert (uuid.uuid4, os.urandom.__name__) == (uuid4, "urandom")
+
+
+def test_a_result_that_only_some_seeds_do_not_repeat_is_refused():
+    ticks = iter(range(10_000))
+
+    async def client():
+        return next(ticks) if random.random() < 0.3 else None
+
+    with pytest.raises(net.ModelError, match="different things with the same seed"):
+        net.sample(lambda: {"Ann": client()}, results)
+
+
+def test_a_measure_is_called_once_for_each_row():
+    worlds = []
+    net.sample(system, lambda world: worlds.append(world) or {}, runs=50)
+
+    assert [repr(each.servers["Store"]) for each in worlds] == ["Store"] * 50
+    assert "returns 2" in picture(worlds[0])._repr_html_()
+
+
+def test_the_advice_for_a_client_that_never_finished_works():
+    def measure(world):
+        if "Ann" not in world.results:
+            return {"t": None}
+        return {"t": world.results["Ann"]}
+
+    faults = [net.Crash("Store", at=0)]
+    with pytest.raises(net.ModelError, match=r"`if 'Ann' not in world.results:`"):
+        net.sample(system, lambda world: world.results["Ann"], faults=faults)
+
+    assert net.sample(system, measure, runs=1, faults=faults)[0]["t"] is None
+
+
+def test_a_missing_await_on_a_rare_path_is_named_by_its_line():
+    async def client(store):
+        if random.random() < 0.02:
+            store.add()
+
+    def forgetful():
+        return {"Store": (store := Store()), "Ann": client(store)}
+
+    with pytest.raises(net.ModelError, match=r"`store.add\(\)`: `add` never runs"):
+        net.sample(forgetful, results)
+
+
+def test_an_infinite_delay_loses_a_share_of_messages():
+    async def pay(store):
+        for _ in range(2):
+            with suppress(TimeoutError):
+                return await net.wait_for(store.add(), 5)
+
+    def paying():
+        return {"Store": (store := Store()), "Ann": pay(store)}
+
+    def latency(rng, message):
+        return math.inf if rng.random() < 0.1 else 1
+
+    def charges(world):
+        return {"charges": world.servers["Store"].value}
+
+    rows = net.sample(paying, charges, runs=3_000, latency=latency)
+    twice = [row["seed"] for row in rows if row["charges"] == 2]
+    world = net.run(paying, latency=latency, seed=twice[0])
+
+    assert len(twice) / len(rows) == pytest.approx(0.9 * 0.1 * 0.9, abs=0.015)
+    assert "1 (lost)" in picture(world)._repr_html_()
+    assert world.now < 20
 
 
 def test_runs_without_a_seed_differ():
@@ -156,6 +254,7 @@ def test_a_delay_that_is_no_length_of_time_is_refused(delay, is_drawn):
         ({"latency": lambda _, m: m.size}, "raised AttributeError"),
         ({"faults": lambda rng: net.Crash("Store", at=1)}, "`faults` takes a list"),
         ({"faults": ["Store"]}, "`faults` takes a list"),
+        ({"until": lambda world: True}, "not a condition"),
         ({"runs": 0}, "above 0"),
         ({"runs": 2.5}, "whole number"),
         ({"seed": "a"}, "whole number"),
@@ -202,7 +301,7 @@ def test_only_a_run_that_raises_shows_what_it_printed(capsys):
 def test_a_generator_that_no_seed_decides_is_refused():
     own = random.Random()
 
-    with pytest.raises(net.ModelError, match="different things with the same seed"):
+    with pytest.raises(net.ModelError, match="seed doesn't decide what this draws"):
         net.sample(system, results, latency=lambda *_: own.random())
 
 
@@ -219,13 +318,16 @@ def test_state_that_the_model_carries_between_runs_is_refused():
         net.sample(leaky, lambda world: {"seen": len(history)})
 
 
-@pytest.mark.parametrize("source", [random.Random(1), count()])
-def test_a_generator_that_only_a_rare_path_uses_is_refused(source):
+@pytest.mark.parametrize(
+    ("source", "said"),
+    [(random.Random(1), "what this draws"), (count(), "`source` keeps")],
+)
+def test_a_generator_that_only_a_rare_path_uses_is_refused(source, said):
     async def client():
         if random.random() < 0.01:
             return next(source) if isinstance(source, count) else source.random()
 
-    with pytest.raises(net.ModelError, match="`source` keeps"):
+    with pytest.raises(net.ModelError, match=said):
         net.sample(lambda: {"Ann": client()}, results)
 
 
@@ -321,7 +423,7 @@ def test_numpys_generators_are_refused():
     async def client():
         return np.random.random()
 
-    with pytest.raises(net.ModelError, match="what NumPy draws"):
+    with pytest.raises(net.ModelError, match="what this draws"):
         net.sample(lambda: {"Ann": client()}, results)
 
 
@@ -332,7 +434,7 @@ def test_a_local_name_is_not_taken_for_another_cells_generator(monkeypatch):
         return rng.randrange(3, 4)
 
     async def client():
-        rng = random.Random(1)
+        rng = random
         return rng.randrange(4, 5) + draw()
 
     assert net.sample(lambda: {"Ann": client()}, results, runs=1)[0]["Ann"] == 7
@@ -348,7 +450,7 @@ def test_a_parameter_that_holds_its_global_is_taken_for_it(monkeypatch):
     async def client():
         return draw()
 
-    with pytest.raises(net.ModelError, match="what NumPy draws"):
+    with pytest.raises(net.ModelError, match="what this draws"):
         net.sample(lambda: {"Ann": client()}, results)
 
 

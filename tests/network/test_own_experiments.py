@@ -1,6 +1,7 @@
 """What a reader does with a model of their own: helpers, replays and long runs."""
 
 from contextlib import suppress
+from functools import partial
 
 import pytest
 
@@ -111,11 +112,12 @@ async def copies(source, cache):
 @pytest.mark.parametrize(
     ("bad", "options", "suffix"),
     [
-        (lambda w: w.servers["r1"].value == 2, {"delay": 0}, "/late"),
-        (lambda w: w.servers["r1"].value == 1, {"delay": 0}, "/late"),
-        (lambda w: w.results["Ann"] == 2.5, {"delay": 2.5}, "/delay=2.5/late"),
-        (lambda w: w.waiting(), {"crash": "r0", "delay": 0}, "/crash=r0/late"),
-        (lambda w: not w.servers["r0"].value, {"restart": "r0"}, "/delay=1000000"),
+        (lambda w: w.servers["r1"].value == 1, {"delay": 0}, "/late=all"),
+        (lambda w: w.results["Ann"] == 2.5, {"delay": 2.5}, "/delay=2.5"),
+        (lambda w: 2.5 < w.results["Ann"] < 2.6, {}, ":2.51"),
+        (lambda w: w.now > 7 > w.results["Ann"], {}, ":8"),
+        (lambda w: "Ann" in w.waiting(), {"crash": "r0"}, "/crash=r0"),
+        (lambda w: not w.servers["r0"].value, {"restart": "r0"}, "/restart=r0"),
     ],
 )
 def test_a_counterexample_replays_as_printed(replay, bad, options, suffix):
@@ -129,7 +131,9 @@ def test_a_counterexample_replays_as_printed(replay, bad, options, suffix):
     assert list(map(str, world.trace)) == list(map(str, found.world.trace))
 
 
-@pytest.mark.parametrize("text", ["999", "0 1", "0/delay=soon", None, 110])
+@pytest.mark.parametrize(
+    "text", ["999", "0 1", "0/delay=soon", "0/at=1", "0/at=1:inf", None, 110]
+)
 def test_something_else_is_no_counterexample(text):
     with pytest.raises(net.ModelError, match="explore"):
         net.replay(with_replicas(copies, 2), text)
@@ -157,9 +161,9 @@ async def worker(replica):
     renewing.cancel()
 
 
-@pytest.mark.parametrize("play", [net.run, net.explore])
+@pytest.mark.parametrize("play", [partial(net.run, limit=5_000), net.explore])
 def test_a_run_that_never_stops_names_the_line_that_loops(play):
-    looping = r"`await (net.sleep\(1\)|replica.write\(1\))`: Ann never stops"
+    looping = r"`await (net.sleep\(1\)|replica.write\(1\))`: Ann (never|is still)"
 
     with pytest.raises(net.ModelError, match=looping):
         play(with_replicas(worker, 1))

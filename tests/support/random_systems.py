@@ -1,16 +1,20 @@
-"""Compare the search that merges states with the full one, on seeded random systems.
+"""Seeded random systems, on which searches are compared with each other and with runs.
 
 It needs only the standard library, so it runs on any Python, and in the page's:
 
-    python tests/support/random_systems.py FIRST_SEED COUNT
+    python tests/support/random_systems.py compare FIRST_SEED COUNT
+    python tests/support/random_systems.py attack FIRST_SEED COUNT
 """
 
 import sys
 from collections import Counter
+from math import inf
 from random import Random
+from unittest.mock import patch
 
 from locks_and_quorums import network
 from locks_and_quorums.network import search
+from locks_and_quorums.network.world import ModelWorld
 
 SERVERS = """
 from locks_and_quorums.network import *
@@ -22,6 +26,7 @@ class Cell(Server):
 
     def __init__(self):
         self.value, self.log, self.seen, self.peer = 0, [], set(), None
+        self.expires_at = 0
 
     async def get(self):
         return self.value
@@ -48,20 +53,34 @@ class Cell(Server):
         create_task(self.peer.raise_to(value))
 
     async def lease(self, value):
-        if now() >= self.value:
-            self.value = now() + value
+        if now() >= self.expires_at:
+            self.expires_at = now() + value * UNIT
             return True
+
+    async def set_by(self, deadline):
+        if now() < deadline:
+            self.value += 1
+        return self.value
+
+    async def tell(self, value):
+        send(self.peer.add(value))
 
     async def wait(self, value):
         await wait_until(lambda: self.value >= value)
 
 async def or_none(cell):
     try:
-        return await wait_for(cell.get(), 3)
+        return await wait_for(cell.get(), 3 * UNIT)
     except TimeoutError:
         return None
+
+async def relayed(cell, value):
+    await cell.raise_to(value)
 """
-METHODS = ["set", "raise_to", "add", "toggle", "forward", "later", "lease", "wait"]
+METHODS = [
+    *("set", "raise_to", "add", "toggle", "forward", "later", "tell", "wait"),
+    *("lease", "lease", "lease"),
+]
 STATEMENTS = [
     "await {call}",
     "got.append(await {call})",
@@ -72,11 +91,17 @@ STATEMENTS = [
     "got.append(list(await quorum(1, [x.{method}({n}), y.{method}({n})])))",
     "got.append(await quorum(1, [or_none(x), or_none(y)]))",
     "got.append(await gather(x.get(), {call}))",
+    "got.append(list((await quorum(2, [x.get(), y.{method}({n})])).items()))",
     "got.append(await or_none({cell}))",
-    "await sleep({n})",
+    "await sleep({n} * UNIT)",
+    "await quorum(1, [relayed(x, {n}), relayed(y, {n})])",
+    "got.append(await {cell}.set_by(now() + {n} * UNIT))",
+    "t = now()\n    got.append(await {call})\n    got.append(now() - t > {n} * UNIT)",
+    "t = now()\n    await {call}\n    await sleep(t + {n} * UNIT - now())",
+    "v = await {call} or 0\n    v = 1 if v else 0\n    at = now()",
     "history.append(({n}, v))",
     "got.append(len(history))",
-    "if await {cell}.get():\n        return got",
+    "if await {cell}.get():\n        return (got, v), at",
     "for each in [x, y][: v + 1]:\n        await each.raise_to({n})",
     "task = create_task({call})\n    await {cell}.get()\n    task.cancel()",
 ]
@@ -89,47 +114,58 @@ def system():
 
 def ending(world, results):
     states = [(s.value, s.log, list(s.seen)) for s in world.servers.values()]
-    return repr((states, results, history))
+    told = {name: each and each[0] for name, each in ORDER(results.items())}
+    a, b = results["a"], results["b"]
+    is_before = bool(a and b) and a[1] < b[1]
+    return repr((states, told, history, is_before))
 """
-OPTIONS = [{}, {}, {"crash": "x"}, {"restart": "y"}, {"crash": "a"}, {"delay": 2}]
-MOST_INTERLEAVINGS = 400
+OPTIONS = [{}, {}, {}, {"crash": "x"}, {"restart": "y"}, {"crash": "a"}]
+ASSUMPTIONS = [{}, {}, {}, {"delay": 2}, {"reliable": True}]
+MOST_INTERLEAVINGS = 1_000
+HOSTILE_RUNS = 150
 
 
 def merging(*args, limit=2_000, **options):
     """Explore, but stop the full search after one run."""
-    stages = search._search_in_stages
-    search._search_in_stages = lambda setup, each, _: stages(setup, each, 1)
-    try:
+    full_search = search._one_by_one
+    with patch.object(search, "_one_by_one", lambda judge, _: full_search(judge, 1)):
         return network.explore(*args, limit=limit, **options)
-    finally:
-        search._search_in_stages = stages
 
 
-def full(*args, **options):
-    """Explore without merging."""
-    merged, search._merged = search._merged, lambda earlier, *_: earlier
-    try:
-        return network.explore(*args, limit=MOST_INTERLEAVINGS, **options)
-    finally:
-        search._merged = merged
+def full(*args, limit=MOST_INTERLEAVINGS, **options):
+    """Explore with every start and response as a step, and without merging."""
+
+    def in_one_stage(setup, checks, limit):
+        setup.is_late = setup.sees_clients = setup.sees_finishing = True
+        return search._stage(search._one_by_one, setup, checks, limit)
+
+    with patch.object(search, "_search_in_stages", in_one_stage):
+        return network.explore(*args, limit=limit, **options)
 
 
-def client(name, rng):
-    lines = [f"async def {name}(x, y):", "got, v = [], 0"]
-    for _ in range(rng.randint(1, 3)):
+def client(name, rng, most):
+    lines = [f"async def {name}(x, y):", "got, v, at = [], 0, 0"]
+    for _ in range(rng.randint(1, most)):
         words = {"cell": rng.choice("xy"), "method": rng.choice(METHODS)}
         words["n"] = rng.randint(1, 2)
         words["call"] = "{cell}.{method}({n})".format(**words)
         lines.append(rng.choice(STATEMENTS).format(**words))
-    return "\n    ".join([*lines, "return got, v\n"])
+    return "\n    ".join([*lines, "return (got, v), at\n"])
+
+
+def generated(rng, most):
+    """Return a system, a function that names its state, options and a unit of time."""
+    unit = rng.choice([1, 1, 0.1, 1_000_000])
+    names = {"__name__": "model", "UNIT": unit, "ORDER": rng.choice([sorted, list])}
+    exec(SERVERS + client("a", rng, most) + client("b", rng, 2) + SYSTEM, names)
+    return names["system"], names["ending"], rng.choice(OPTIONS), unit
 
 
 def compare(seed):
-    """Return "agree" if both reach the same endings, and show invariants the same."""
-    rng, names = Random(seed), {"__name__": "model"}
-    exec(SERVERS + client("a", rng) + client("b", rng) + SYSTEM, names)
-    system, ending, options = names["system"], names["ending"], rng.choice(OPTIONS)
-    states = {}
+    """Return "agree" if all searches reach the same endings and the same states."""
+    rng, states = Random(seed), {}
+    system, ending, options, _ = generated(rng, most=1 + seed % 2)
+    options = options | rng.choice(ASSUMPTIONS)
 
     def watch(world, results):
         return states.setdefault(ending(world, results), True)
@@ -137,25 +173,79 @@ def compare(seed):
     every = full(system, invariant=watch, outcome=ending, **options)
     if not every.complete:
         return "too big"
-    if every.schedules < 3:
-        return "agree"  # even one run, and one with late responses, may finish it
-    merged = merging(system, invariant=lambda world: True, outcome=ending, **options)
-    if merged.ok is None:
-        return f"{seed} declined: {merged.bounds}"
-    if merged.outcomes.keys() != every.outcomes.keys():
-        return f"{seed} has other endings"
-    for state in rng.sample(sorted(states), min(3, len(states))):
-        if not _reaches(system, ending, state, options):
-            return f"{seed} misses {state}"
+    for explore in merging, network.explore:
+        found = explore(system, lambda world: False, outcome=ending, **options)
+        if found.ok is not every.ok:
+            return f"{seed} says {found.ok}: {found}"
+        if found.ok and found.outcomes.keys() != every.outcomes.keys():
+            return f"{seed} has other endings"
+        for state in rng.sample(sorted(states), min(2, len(states))) * every.ok:
+            if not _reaches(explore, system, ending, state, options):
+                return f"{seed} misses {state}"
     return "agree"
 
 
-def _reaches(system, ending, state, options):
-    found = merging(system, invariant=lambda w, r: ending(w, r) != state, **options)
+def _reaches(explore, system, ending, state, options):
+    found = explore(system, invariant=lambda w, r: ending(w, r) != state, **options)
     again = network.replay(system, found.shortest) if found.ok is False else None
     return again and ending(again, again.results_so_far()) == state
 
 
+def attack(seed):
+    """Return "holds" if a search passes nothing that a hostile run in time breaks."""
+    rng = Random(seed)
+    system, ending, options, unit = generated(rng, most=3)
+    found = network.explore(system, lambda w: False, outcome=ending, **options)
+    if not found.ok:
+        return "deadlocks" if found.ok is False else f"{seed} undecided: {found}"
+    for index in range(HOSTILE_RUNS):
+        until = None if index > 1 else unit * rng.uniform(0, 9)
+        world = _hostile_run(system, options, unit, rng, until)
+        state = ending(world, world.results_so_far())
+        if until is not None:
+            if not _reaches(network.explore, system, ending, state, options):
+                return f"{seed} passes the state {state}"
+        elif not _lost_what_is_resent(world) and state not in found.outcomes:
+            return f"{seed} passes the ending {state}"
+    return "holds"
+
+
+def _hostile_run(system, options, unit, rng, until):
+    def length():
+        return unit * rng.choice([0, 0, 1, 2, 3, rng.random(), rng.uniform(0, 9), 1e4])
+
+    loss = rng.choice([0, 0.1, 0.3])
+    faults = [network.Pause(rng.choice("abxy"), at=length(), duration=length())]
+    for kind, name in options.items() if rng.random() < 0.8 else ():
+        at = length()
+        faults.append(network.Crash(name, at, at if kind == "restart" else None))
+    with patch.object(ModelWorld, "finish", _note_what_is_awaited):
+        return network.run(
+            system,
+            latency=lambda *_: inf if rng.random() < loss else length(),
+            start_at={"a": length(), "b": length()},
+            faults=faults,
+            until=until,
+        )
+
+
+def _note_what_is_awaited(world):
+    world.awaited = {name: host.awaited() for name, host in world.nodes.items()}
+
+
+def _lost_what_is_resent(world):
+    """Say whether somebody still waits for a lost message, which TCP would resend."""
+    for index, event in enumerate(world.trace):
+        if event.kind == "lost":
+            is_response = event.what.is_response
+            caller = event.who if is_response else event.peer
+            later = {(each.kind, each.who) for each in world.trace[index:]}
+            is_orphan = is_response and ("crash", event.peer) in later
+            if event.what.key in world.awaited[caller] and not is_orphan:
+                return True
+    return False
+
+
 if __name__ == "__main__":
-    first, count = map(int, sys.argv[1:])
-    print(dict(Counter(map(compare, range(first, first + count)))))
+    check, (first, count) = globals()[sys.argv[1]], map(int, sys.argv[2:])
+    print(dict(Counter(map(check, range(first, first + count)))))

@@ -4,21 +4,24 @@ from random import Random
 from unittest.mock import patch
 
 from locks_and_quorums import network
+from locks_and_quorums.network.cluster.actions import Request
 from locks_and_quorums.network.world import ModelWorld
 
 
 def run_unreliably(system, *, seed, latency, loss=0, duplication=0, **options):
     """Like `network.run`, with a `latency(rng, source, destination)` per message."""
-    rng = Random(seed)
+    rng, real_plan = Random(seed), ModelWorld.plan
 
-    def carry(world, request):
+    def plan(world, delay, request):
+        if not isinstance(request, Request):
+            return real_plan(world, delay, request)
         if rng.random() < loss:
             world.lose(request)
-            return
+            return None
         for _ in range(1 + (rng.random() < duplication)):
-            world.plan(latency(rng, request.source, request.destination), request)
+            real_plan(world, latency(rng, request.source, request.destination), request)
 
-    with patch.object(ModelWorld, "carry", carry):
+    with patch.object(ModelWorld, "plan", plan):
         return network.run(system, **options)
 
 

@@ -32,6 +32,10 @@ SOUND = {
 }
 TRUE_ALARMS = {
     ("caches-and-cdns", "Bob"): "he commits, and dies before he deletes the old price",
+    (
+        "caches-and-cdns",
+        "DB",
+    ): "Bob never hears that he committed, so he doesn't delete",
     ("distributed-locks", "Redis"): "the lock is in memory, so Bob gets it too",
     ("session-guarantees", "f2"): "Ann's waiting read is lost, and she has no timeout",
 }

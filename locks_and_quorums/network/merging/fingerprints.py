@@ -11,6 +11,7 @@ import types
 from collections import OrderedDict, defaultdict, deque
 from collections.abc import Callable, Hashable, Iterable, Iterator, Mapping
 from contextlib import suppress
+from contextvars import Context
 from dataclasses import dataclass
 from functools import lru_cache, partial
 from itertools import count
@@ -20,9 +21,12 @@ from typing import Any, NoReturn
 from locks_and_quorums.simulator.search.positions import hidden_positions
 from locks_and_quorums.simulator.search.unknown import Unknown
 
+from .. import tokens
 from ..host import Host
+from ..pauses.moments import Moment
 from ..scheduler import Scheduler
 from ..servers import Server
+from ..times import Time
 from . import CannotMerge
 from .frames import parts_of
 from .identities import refuse_identity_tests
@@ -62,6 +66,7 @@ class Walk:
         self.numbers: dict[Hashable, int] = {}
         self.objects: list[object] = []  # in the same order
         self.reached: set[int] = set()  # of `common`
+        self.times = 0  # a bit for each unknown time
 
     def visit(self, value: Any) -> Hashable:
         """Return a value's fingerprint."""
@@ -91,7 +96,8 @@ class Walk:
         ):
             raise CannotMerge("one machine's task is within another's reach")
         kind: type = type(value)
-        label = "class" if isinstance(value, type) else self.visit(kind)
+        is_named = kind is not Context and not isinstance(value, type)
+        label = self.visit(kind) if is_named else None
         try:
             return ("object", label, *map(self.visit, _reader_of(kind)(value)))
         except CannotMerge as reason:
@@ -107,6 +113,9 @@ class Walk:
         kind: type = type(value)
         if kind in CONSTANTS:
             return (kind, *map(self.visit, CONSTANTS[kind](value)))
+        if kind is Moment:
+            self.times |= sum(1 << name for name, _ in value.terms)
+            return "moment", value.terms, value.offset
         if kind is Host and value is self.host:
             return ("host",)
         if isinstance(value, type) or kind is types.FunctionType:
@@ -162,7 +171,7 @@ def _number(value: object) -> list[str]:
 
 
 CONSTANTS: dict[type, Callable[[Any], Iterable[object]]] = {
-    **dict.fromkeys([bool, float, complex, range], _number),
+    **dict.fromkeys([bool, float, Time, complex, range], _number),
     **dict.fromkeys([staticmethod, classmethod], lambda each: [each.__func__]),
     **dict.fromkeys([types.BuiltinFunctionType, types.MethodWrapperType], _built_in),
     **dict.fromkeys(
@@ -174,6 +183,7 @@ CONSTANTS: dict[type, Callable[[Any], Iterable[object]]] = {
         ],
         lambda each: [each.__qualname__],
     ),
+    **dict.fromkeys(tokens.KINDS, lambda each: [repr(each)]),
     frozenset: parts_of_set,
     property: attrgetter("fget", "fset", "fdel"),
     re.Pattern: attrgetter("pattern", "flags"),
@@ -305,6 +315,7 @@ Reader = Callable[[Any], Iterable[object]]
 READERS: dict[type, Reader] = {
     Global: _global,
     Scheduler: _scheduler,
+    Context: lambda each: (),  # a model that has a `ContextVar` is declined for that
     count: lambda each: [repr(each)],
     types.CellType: _cell,
     types.CoroutineType: _suspended,

@@ -7,36 +7,32 @@ once, in a `Lesson`, and looked up from then on. The checks always get a real ru
 # The simulator has no annotations.
 # mypy: allow-untyped-calls
 
+import gc
 from collections.abc import Callable, Hashable, Iterator
 from contextlib import contextmanager
 from dataclasses import replace
-from typing import Any, NoReturn
+from typing import NoReturn
 
 from locks_and_quorums.simulator.heartbeat import HEARTBEAT
 from locks_and_quorums.simulator.interleavings.found import Question, Tally, Way
 from locks_and_quorums.simulator.interleavings.printing import silenced
 
-from ..interleaving import MOST_STEPS, Interleaving, ReadsTheClock, Setup
-from ..running import SEARCHED
-from ..world import ModelWorld
+from ..interleaving import MOST_STEPS, Interleaving
+from ..judge import Judge
+from ..pauses.zones import Zone
 from . import CannotMerge
+from .covered import Covered
 from .fingerprints import can_read_frames
+from .lessons import Lesson
 from .libraries import trusting
-from .machines import (
-    UNREPEATABLE,
-    Lesson,
-    Lessons,
-    Machine,
-    StartAgain,
-    State,
-    Step,
-    changes_nothing,
-    is_ignored,
-)
+from .machines import UNREPEATABLE, Lessons, StartAgain, State, Turn
+from .moves import Moves
+from .spent import Spent
 
-STEPS_PER_RUN = 300  # how much work a search may do for each run of its limit
-LOOKUP_STEPS = 0.4  # what a known effect costs, in steps of a run
-FIRST_REVIEW = 64  # states, after which it reviews its guesses. Then at twice as many
+STEPS_PER_RUN = 200  # how much work a search may do for each run of its limit
+LOOKUP_STEPS = 0.14  # what a known move costs, in steps of a run
+ENTRY_STEPS = 0.02  # and comparing a state with a visited one
+STATES_PER_REVIEW = 256  # of its guesses
 
 
 class OutOfBudget(BaseException):
@@ -47,97 +43,73 @@ class Failed(BaseException):
     """Ends a search at its first failure."""
 
 
-class Visible:
-    """Stands in for the world in a check, with only what equal states agree on."""
-
-    def __init__(self, world: ModelWorld, on_clock: Callable[[], None]) -> None:
-        names = "servers", "results", "survivors", "waiting"
-        vars(self).update({name: getattr(world, name) for name in names})
-        vars(self).update(_world=world, _on_clock=on_clock)
-
-    @property
-    def now(self) -> Any:
-        """The time, which tells states apart once a check has read it."""
-        self._on_clock()
-        return self._world.now
-
-    def __getattr__(self, name: str) -> Any:
-        raise CannotMerge(
-            f"a check uses `world.{name}`, and not only `servers` and `results`"
-        )
-
-    def __setattr__(self, name: str, value: object) -> NoReturn:
-        raise CannotMerge(f"a check sets `world.{name}`")
-
-    def __repr__(self) -> str:
-        return repr(self._world)
+@contextmanager
+def _collecting_seldom() -> Iterator[None]:
+    """Save a fifth of the time, since nearly all of a search's objects live on."""
+    before = gc.get_threshold()
+    gc.set_threshold(max(before[0], 200_000) if before[0] else 0)
+    try:
+        yield
+    finally:
+        gc.set_threshold(*before)
 
 
 @trusting()
-def merged(
-    question: Question, setup: Setup, checks: tuple[object, ...], limit: int
-) -> Tally:
+@_collecting_seldom()
+def merged(question: Question, judge: Judge, limit: int) -> Tally:
     """Count one run for each way to end, and stop at the first failure.
 
-    `checks` are the model's own functions. Raises `CannotMerge` if merging could hide
-    a failure.
+    Raises `CannotMerge` if merging could hide a failure.
     """
     if not can_read_frames():
         raise CannotMerge("the search can't read the tasks of this version of Python")
-    search = Search(question, setup, checks, limit)
+    search, setup = Search(question, judge, limit), judge.setup
     with silenced(replace(question, execution=search.begin)) as quiet:
         search.new_run = lambda: quiet.question.execution(setup)
         try:
             stop = search.finish()
         except Exception as error:
             stop = CannotMerge(f"comparing them raised {type(error).__name__}")
-            _fails(question, setup)  # raises it again, if it's the model's own
-        if search.tally.shortest is not None and not _fails(question, setup):
+            _fails(judge)  # raises it again, if it's the model's own
+        if search.has_failed and not _fails(judge):
             stop = CannotMerge(UNREPEATABLE)
     if stop:
         raise stop
     return search.tally
 
 
-def _fails(question: Question, setup: Setup) -> bool:
+def _fails(judge: Judge) -> bool:
     """Judge the latest run again, as the full search would."""
-    run = Interleaving(setup, setup.latest.schedule if setup.latest else "")
-    if question.is_broken(run):
-        return True
-    if run.enabled():
-        return False
-    is_bad = bool(question.is_bad(run))
-    Tally().count(question, run, ways=1, bad=is_bad)
-    return is_bad
+    run = Interleaving(judge.setup, judge.run.schedule + ".")
+    again = Judge(judge.setup, judge.checks)
+    if "outcome" in judge.checks and not run.pending:
+        again.count_outcomes()
+    return again.fails()
 
 
 class Search:
     """Goes depth first through the states, and starts again if it guessed wrong."""
 
-    def __init__(
-        self,
-        question: Question,
-        setup: Setup,
-        checks: tuple[object, ...],
-        limit: int,
-    ) -> None:
-        self.question, self.setup = question, setup
-        self.lessons = Lessons(checks)
-        self.lessons.is_timed = setup.is_delayed
-        self.first_step, self.budget = setup.steps, limit * STEPS_PER_RUN
+    def __init__(self, question: Question, judge: Judge, limit: int) -> None:
+        self.question, self.judge, self.setup = question, judge, judge.setup
+        self.lessons = Lessons(tuple(judge.checks.values()))
+        self.moves = Moves(self.setup, self.lessons, self._learn)
+        self.spent = Spent(self.moves, self._real)
+        self.first_step, self.budget = self.setup.steps, limit * STEPS_PER_RUN
         self.new_run: Callable[[], Lesson] = self.begin
-        self.run: Lesson | None = None
-        self.checks_read_clock = False
-        self.unmoved: dict[tuple[Machine, Step], bool] = {}
+        self.has_failed = False
         self._reset()
 
     def _reset(self) -> None:
-        self.tally, self.run = Tally(), None
+        self.tally = Tally()
+        self.run: Lesson | None = None
         self.start: State | None = None
-        self.way: list[Step] = []  # to the state at hand
-        self.is_open: dict[State, bool] = {}  # whether a visited state is on the way
-        self.judged: set[Hashable] = set()
-        self.spent: dict[tuple[Machine, Step], bool] = {}
+        self.way: list[Turn] = []  # to the state at hand
+        self.open: set[Hashable] = set()  # the states on that way, without their times
+        self.met: dict[State, int] = {}  # what `_enter` has returned
+        self.visited, self.judged = Covered(), Covered()
+        self.spent.guesses, self.spent.reviewed = {}, (0, 0)
+        self.judge.forget()
 
     def begin(self, *_: object) -> Lesson:
         """Build the system again."""
@@ -148,13 +120,13 @@ class Search:
         """Search until no guess needs correcting, or return why that's unsafe."""
         while True:
             try:
-                self._visit(self._real([]).state())
-                self._review()
+                run = self._real([])
+                self.moves.failing = {run.positions[name] for name in run.failing}
+                self._enter(run.state())
+                self.spent.review()
                 self.new_run()  # which notices if the last check left something behind
-            except ReadsTheClock:
-                self.setup.is_delayed = self.lessons.is_timed = True
             except StartAgain:
-                pass
+                self._reset()
             except OutOfBudget, Failed:
                 self.tally.complete = False
                 return None
@@ -162,48 +134,57 @@ class Search:
                 return reason
             else:
                 return None
-            self._reset()
 
-    def _visit(self, state: State) -> None:
+    def _visit(self, state: State) -> int:
+        """Try all that can follow, and return the bits of the times it compares."""
         self._spend()
-        self.is_open[state] = True
-        machines, depth = state.machines, len(self.way)
+        way, depth, met = self.way, len(self.way), self.met
         if depth > MOST_STEPS:
-            self._real(self.way)  # raises, as it would in the full search
+            self._real(way)  # raises if it's too long, as it would in the full search
+        moves, times = self.moves.of(state)
         if self.question.invariant:
-            self._check(state)
-        steps = dict.fromkeys(state.pending + state.responses)
-        self.setup.steps += LOOKUP_STEPS * len(steps)
-        for step in steps:
-            if step in machines[step.target].early:
-                continue
-            self.way.append(step)
-            after = self._without_spent(self._after(state, step))
-            if (is_open := self.is_open.get(after)) is None:
-                self._visit(after)
-            elif is_open:
-                raise CannotMerge("some run goes round in a circle")
-            del self.way[depth:]
-        if not steps:
-            self._end(state)
-        self.is_open[state] = False
+            times |= self._check(state)
+        self.setup.steps += LOOKUP_STEPS * len(moves)
+        for move in moves:
+            if (later := met.get(reached := self.moves.after(state, move))) is None:
+                way += move.path
+                later = met[reached] = self._enter(self.spent.delivered(reached, way))
+                del way[depth:]
+            times |= later
+        # Last, so that a run that fails with a loss is known to pass without it.
+        if self.moves.can_end(state):
+            times |= self._end(state)
+        return times & state.clock.bits if type(state.clock) is Zone else 0
+
+    def _enter(self, state: State) -> int:
+        if (key := state[:3]) in self.open:
+            raise CannotMerge("some run goes round in a circle")
+        if (times := self.visited.find(key, state.clock)) is None:
+            self.open.add(key)
+            self.visited.add(key, state.clock, times := self._visit(state))
+            self.open.remove(key)
+        return times
 
     def _spend(self) -> None:
         HEARTBEAT.get()()
         self.tally.states += 1
         self._keep_to_budget()
-        if self.tally.states >= FIRST_REVIEW and self.tally.states.bit_count() == 1:
-            self._review()
+        if self.tally.states % STATES_PER_REVIEW == 0:
+            self.spent.review()
 
     def _keep_to_budget(self) -> None:
-        spent, progress = self.setup.steps - self.first_step, self.setup.progress
+        spent = self.setup.steps - self.first_step + ENTRY_STEPS * self.visited.looks
+        progress = self.setup.progress
         if spent > self.budget:
             raise OutOfBudget
         if progress.is_due():
             used = f"{spent / self.budget:.0%} of the limit"
             progress.show(f"state {self.tally.states:,}, at {used}")
 
-    def _real(self, way: list[Step]) -> Lesson:
+    def _learn(self, path: tuple[Turn, ...]) -> None:
+        self._real([*self.way, *path])
+
+    def _real(self, way: list[Turn], is_reusable: bool = True) -> Lesson:
         """Return a real run that has taken these steps."""
         run, self.run = self.run, None
         if not run or run.way != way[: len(run.way)]:
@@ -212,231 +193,59 @@ class Search:
             if run.state() != self.start:
                 raise CannotMerge(UNREPEATABLE)
         run.follow(way[len(run.way) :])
-        self.run = run
+        self.run = run if is_reusable else None
         return run
-
-    # Steps.
-
-    def _after(self, state: State, step: Step) -> State:
-        """Return the state after the way's last step, and run it only if it's new."""
-        if after := self._look_up(state, step):
-            return after
-        after = self._real(self.way).state()
-        if after != self._look_up(state, step):
-            raise CannotMerge(UNREPEATABLE)
-        return after
-
-    def _look_up(self, state: State, step: Step) -> State | None:
-        """Do what `Interleaving.advance` does, from known effects, or return None."""
-        move = Move(state, step, self.lessons)
-        if step.is_delay:
-            return move.state() if move.tick() and move.settle() else None
-        return move.state() if move.apply(step) and move.settle() else None
-
-    # Requests that no longer matter.
-
-    def _without_spent(self, state: State) -> State:
-        """Deliver at once each request that nobody awaits and that can't matter."""
-        machines, kept = state.machines, []
-        for step in state.pending:
-            if step.is_request and (
-                step.key not in machines[step.source].awaited
-                or machines[step.target].is_down
-            ):
-                pair = machines[step.target], step
-                if pair not in self.spent:
-                    self._try(state, step)
-                    self.spent[pair] = self._is_spent(*pair)
-                if self.spent[pair]:
-                    self.way.append(step)
-                    continue
-            kept.append(step)
-        if len(kept) == len(state.pending):
-            return state
-        return State(machines, tuple(kept), *state[2:])
-
-    def _try(self, state: State, step: Step) -> None:
-        """Learn a pending step's effect, which the search is bound to need."""
-        machine = state.machines[step.target]
-        if not self.lessons.effect(machine, step, state.common, state.now):
-            self._real([*self.way, step])
-
-    def _is_spent(self, machine: Machine, step: Step) -> bool:
-        """Guess that a request changes no later state if it changes no known one."""
-        lessons = self.lessons
-        if machine.is_down:
-            return True
-        can_wake = step.key is not None and step.source in lessons.alert
-        if can_wake or step.target in lessons.sharers:
-            return False
-        ahead, seen = [machine], {machine}
-        for each in ahead:
-            if not self._is_unmoved(each, step):
-                return False
-            ahead += [new for new in each.following if new not in seen]
-            seen.update(each.following)
-        return True
-
-    def _is_unmoved(self, machine: Machine, step: Step) -> bool:
-        if effect := machine.effects.get((step, None)):
-            return changes_nothing(machine, step, effect)
-        if machine.way is None:
-            return False
-        if (machine, step) not in self.unmoved:
-            run = self._real(list(machine.way))
-            is_unmoved = run.machines[step.target] is machine and run.is_unmoved_by(
-                step
-            )
-            self.unmoved[machine, step] = is_unmoved
-            self.run = run if is_unmoved else None
-        return self.unmoved[machine, step]
-
-    def _review(self) -> None:
-        """Start again if a state has turned up that a spent request would change."""
-        while True:
-            known = sum(len(each.following) for each in self.lessons.machines.values())
-            guesses = [pair for pair, is_spent in self.spent.items() if is_spent]
-            if not all(self._is_spent(*pair) for pair in guesses):
-                raise StartAgain
-            if known == sum(len(x.following) for x in self.lessons.machines.values()):
-                return
 
     # Checks.
 
-    def _is_new(self, state: State, machines: Hashable) -> bool:
-        now = state.now if self.checks_read_clock else None
-        key, known = (machines, state.finished, state.common, now), len(self.judged)
-        self.judged.add(key)
-        return len(self.judged) > known
-
-    def _check(self, state: State) -> None:
-        if not self._is_new(state, tuple([each.view for each in state.machines])):
-            return
+    def _check(self, state: State) -> int:
+        key = tuple([x.machine.view for x in state.boxes]), state.finished, state.common
+        if (times := self.judged.find(key, state.clock)) is not None:
+            return times
         run = self._real(self.way)
-        with self._in_view(run):
-            is_broken = self.question.is_broken(run)
+        is_broken = self.question.is_broken(run)
+        self.judged.add(key, state.clock, times := self._compared_in(run))
         if is_broken:
             self._fail(run)
         if not run.is_as_expected():
             raise CannotMerge("the invariant changes something, or remembers it")
+        return times
 
-    def _end(self, state: State) -> None:
-        if not self._is_new(state, state.machines):
-            return
-        run = self._real(self.way)
+    def _end(self, state: State) -> int:
+        key = tuple([x.machine for x in state.boxes]), state.finished, state.common
+        if (times := self.judged.find(key, state.clock)) is not None:
+            return times
+        run = self._real(self.way, is_reusable=False)  # a check may change it
         if run.state() != state or not run.is_as_expected():
             raise CannotMerge(UNREPEATABLE)
-        self.run = None  # a check may change it
-        with self._in_view(run):
-            is_bad = self.question.is_bad(run)
-            self.tally.count(self.question, run, ways=1, bad=is_bad)
+        if run.pending:
+            run.follow([(self.lessons.end, "")])
+        is_bad = self.question.is_bad(run)
+        self.tally.count(self.question, run, ways=1, bad=is_bad)
         self.tally.every.append((run.schedule, is_bad))
-        if is_bad:
-            self._fail(run)
+        self.judged.add(key, state.clock, times := self._compared_in(run))
+        if is_bad or self.judge.deadlocks:
+            self._fail(run, is_deadlock=not is_bad)
+        return times
 
-    def _fail(self, run: Lesson) -> NoReturn:
-        self.tally.keep_shortest(Way(schedule=run.schedule))
+    def _compared_in(self, run: Lesson) -> int:
+        """Return the bits of the times that the latest checks have compared."""
+        if name := self.setup.deep_look:
+            raise CannotMerge(
+                f"a check uses `world.{name}`, and not only `servers` and `results`"
+            )
+        if not (timeline := run.shared.timeline):
+            return 0
+        times, timeline.compared = timeline.compared, 0
+        self.lessons.keep_zero_for(times)
+        return times
+
+    def _fail(self, run: Lesson, is_deadlock: bool = False) -> NoReturn:
+        self.has_failed = True
+        if not is_deadlock:
+            self.tally.keep_shortest(Way(schedule=run.schedule))
+            self.tally.schedules += (
+                not self.tally.bad_schedules
+            )  # if it's an invariant's
+            self.tally.bad_schedules = 1
         raise Failed
-
-    @contextmanager
-    def _in_view(self, run: Lesson) -> Iterator[None]:
-        world = run.shared
-        seen: Any = Visible(world, self._on_clock)
-        run.shared, token = seen, SEARCHED.set(seen)
-        try:
-            yield
-        finally:
-            run.shared = world
-            SEARCHED.reset(token)
-
-    def _on_clock(self) -> None:
-        if not self.checks_read_clock:
-            self.checks_read_clock = self.lessons.is_timed = True
-            raise StartAgain
-
-
-class Move:
-    """One step and the responses that follow at once, worked out from known effects."""
-
-    __slots__ = (
-        "common",
-        "dues",
-        "finished",
-        "lessons",
-        "machines",
-        "now",
-        "pending",
-        "responses",
-    )
-
-    def __init__(self, state: State, step: Step, lessons: Lessons) -> None:
-        machines, pending, responses, self.finished, self.common, self.now, dues = state
-        self.lessons, self.machines, self.dues = lessons, list(machines), dict(dues)
-        self.pending, self.responses = list(pending), list(responses)
-        (self.responses if step.is_response else self.pending).remove(step)
-        if step.length is not None and lessons.is_timed:
-            self.now = self.now + step.length if step.is_delay else self.dues.pop(step)
-
-    def apply(self, step: Step) -> bool:
-        """Change one machine, or return False if the effect isn't known."""
-        machine = self.machines[step.target]
-        effect = self.lessons.effect(machine, step, self.common, self.now)
-        if effect is None:
-            return False
-        self.machines[step.target], added, cancelled, common, finishes = effect
-        for each in cancelled:
-            self.pending.remove(each)
-            self.dues.pop(each, None)
-        for each in added:
-            (self.responses if each.is_response else self.pending).append(each)
-            if each.length is not None and self.lessons.is_timed:
-                self.dues[each] = self.now + each.length
-        if common is not None:
-            self.common = common
-        if finishes:
-            self.finished += (step.target,)
-        return True
-
-    def tick(self) -> bool:
-        """Wake whatever waits for the clock."""
-        alert = [index for index, each in enumerate(self.machines) if each.is_alert]
-        older = self.responses[:]
-        if not all(self.apply(self.lessons.tick(index)) for index in alert):
-            return False
-        stale = {
-            x.target for x in older if x.key not in self.machines[x.target].awaited
-        }
-        if len(stale) > 1:  # a state doesn't say which of their responses came first
-            raise CannotMerge("the delay makes several servers give up on a response")
-        return True
-
-    def settle(self) -> bool:
-        """Deliver the responses that can't be late, oldest first."""
-        index = 0
-        while index < len(self.responses):
-            step = self.responses[index]
-            machine = self.machines[step.target]
-            if not machine.is_client and step.key in machine.awaited:
-                index += 1
-                continue
-            del self.responses[index]
-            if not is_ignored(machine, step):
-                index = 0
-                if not self.apply(step):
-                    return False
-        return True
-
-    def state(self) -> State:
-        """Return the state that it has led to."""
-        now, dues = self.now, self.dues
-        self.pending.sort()
-        self.responses.sort()
-        return State(
-            tuple(self.machines),
-            tuple(self.pending),
-            tuple(self.responses),
-            self.finished,
-            self.common,
-            now,
-            tuple([(x, max(dues[x], now)) for x in sorted(dues)]) if dues else (),
-        )

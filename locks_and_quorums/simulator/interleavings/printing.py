@@ -33,6 +33,7 @@ def silenced(question: Question) -> Iterator[Silence]:
         with redirect_stdout(silence.latest):
             yield silence
         silence.was_needed |= silence.latest.tell() > 0
-    except BaseException:
-        sys.stdout.write(silence.latest.getvalue())
+    except BaseException as error:
+        if not getattr(error, "is_silent", False):  # unless the search starts over
+            sys.stdout.write(silence.latest.getvalue())
         raise

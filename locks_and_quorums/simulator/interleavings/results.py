@@ -2,7 +2,7 @@
 
 import dis
 import inspect
-from collections.abc import Callable
+from collections.abc import Callable, Collection, Iterator
 from functools import lru_cache
 from itertools import pairwise
 from types import CodeType
@@ -37,6 +37,30 @@ def asking(check: Any) -> Callable[[Any], Any]:
     if takes_results(check):
         return lambda execution: check(execution.shared, execution.results())
     return lambda execution: check(execution.shared)
+
+
+def is_true(answer: Any, name: str, error: type[BaseException] = TypeError) -> bool:
+    """Return a check's verdict. A list of conditions would be true even if none is.
+
+    >>> is_true([False], "invariant")  # doctest: +ELLIPSIS
+    Traceback (most recent call last):
+    TypeError: `invariant` returned a list, and not True or False. To combine ...
+    """
+    if type(answer) is bool:
+        return answer
+    if inspect.iscoroutine(answer):
+        answer.close()
+        raise error(
+            f"`{name}` can't be an `async def`. Have it read the state directly."
+        )
+    is_conditions = isinstance(answer, Collection) and {*map(type, answer)} == {bool}
+    if is_conditions or isinstance(answer, list | Iterator):
+        raise error(
+            f"`{name}` returned a {type(answer).__name__}, and not True or False. To "
+            "combine conditions, put them in `all(...)` or `any(...)`. To see whether "
+            "a list has any items, write `len(...) > 0`."
+        )
+    return bool(answer)
 
 
 def can_return(client: object) -> bool:

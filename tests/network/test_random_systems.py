@@ -1,0 +1,28 @@
+"""On generated models, a search passes nothing that a run breaks, merged or not."""
+
+from collections import Counter
+
+import pytest
+from random_systems import attack, compare
+
+pytestmark = pytest.mark.slow
+WEEKLY = [
+    pytest.param(range(first, first + 50), marks=pytest.mark.weekly)
+    for first in (100, 150, 200)
+]
+
+
+@pytest.mark.parametrize("seeds", [range(16, 26), *WEEKLY], ids=str)
+def test_a_search_passes_nothing_that_a_hostile_run_breaks(seeds):
+    verdicts = Counter(map(attack, seeds))
+
+    assert verdicts.keys() <= {"holds", "deadlocks"}
+    assert verdicts["holds"] >= 0.7 * len(seeds)
+
+
+@pytest.mark.parametrize("seeds", [range(10), *WEEKLY], ids=str)
+def test_the_shortcuts_agree_with_the_full_search(seeds):
+    verdicts = Counter(map(compare, seeds))
+
+    assert verdicts.keys() <= {"agree", "too big"}
+    assert verdicts["agree"] >= 0.5 * len(seeds)
