@@ -29,15 +29,15 @@ def test_the_fix_passes(name):
     assert net.explore(system, **options).ok is (True if is_followed else None)
 
 
-@pytest.mark.parametrize(
-    ("change", "ok"), [(0, False), pytest.param(2, True, marks=pytest.mark.weekly)]
-)
-def test_the_quorums_chapters_model_needs_its_write_back(change, ok):
-    names = {"__name__": "__main__"}
-    run(Section("quorums").versions()[change], names)
+def test_the_quorums_chapters_own_check_fails_its_model():
+    check = """
+def is_stale(world):
+    rows = list(world.results.values())
+    return any(is_behind(row, rows) for row in rows if row["Op"] == "get")
+"""
+    run(Section("quorums").model, names := {"__name__": "__main__"})
+    exec(check, names)
+    found = net.explore(names["system"], names["is_stale"])
+    world = net.replay(names["system"], found.shortest)
 
-    def is_stale(world):
-        rows = list(world.results.values())
-        return any(names["is_behind"](row, rows) for row in rows if row["Op"] == "get")
-
-    assert net.explore(names["system"], is_stale).ok is ok
+    assert "read an old value" in repr(names["show_result"](world))

@@ -128,7 +128,8 @@ HOSTILE_RUNS = 150
 def merging(*args, limit=2_000, **options):
     """Explore, but stop the full search after one run."""
     full_search = search._one_by_one
-    with patch.object(search, "_one_by_one", lambda judge, _: full_search(judge, 1)):
+    one_run = lambda judge, _: full_search(judge, 1)  # noqa: E731
+    with patch.multiple(search, _one_by_one=one_run, _hostile=one_run):
         return network.explore(*args, limit=limit, **options)
 
 
