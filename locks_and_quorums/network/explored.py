@@ -83,7 +83,7 @@ def explored(
     if is_confirmed:
         count = judge.deadlocks if is_deadlock else found.bad_schedules
         fields |= {"shortest": printed, "bad_schedules": count}
-        bounds = _about_the_failure(setup, world, found.complete or bool(states))
+        bounds = _about_the_failure(setup, world)
     else:
         fields |= {"shortest": None, "bad_schedules": 0}
         bounds = _about_the_rest(setup)
@@ -118,8 +118,25 @@ def _spelled(judge: Judge, schedule: str, has_failed: bool) -> tuple[str, bool]:
     replays = REPLAYS if setup.chance.is_unseeded else 1
     for printed in options if has_failed else ():
         if all(_fails(judge, printed) for _ in range(replays)):
-            return printed, True
+            return _without_needless_losses(judge, printed), True
     return options[0], False
+
+
+def _without_needless_losses(judge: Judge, printed: str) -> str:
+    """Let a failure's lost messages arrive at its end, if it then fails all the same."""
+    run = played(judge.setup, printed)
+    if not run.shared.has_losses or judge.setup.chance.is_unseeded:
+        return printed
+    was_bad = Judge(run.setup, judge.checks).is_bad()
+    options = printed.removeprefix(run.schedule)
+    run = played(judge.setup, run.schedule[:-1] + options)
+    while run.pending:
+        run.step("0")
+    again = Judge(
+        played(judge.setup, whole := run.schedule + options).setup, judge.checks
+    )
+    is_same = again.is_bad() == was_bad and again.fails()
+    return whole if is_same else printed
 
 
 def _fails(judge: Judge, printed: str) -> bool:
@@ -162,14 +179,12 @@ def _reason(setup: Setup, has_failed: bool) -> str:
     return ""
 
 
-def _about_the_failure(setup: Setup, world: ModelWorld, is_needed: bool) -> str:
+def _about_the_failure(setup: Setup, world: ModelWorld) -> str:
     said = [_about_the_delay(setup)] * (setup.delay != ANY_LENGTH)
     if world.has_losses:
-        # Unless it has tried the same run with every message arriving, it can't know.
-        which = "This failure needs" if is_needed else "Every failure found has"
         said.append(
-            f"{which} a lost message. If yours are resent until they arrive, even "
-            "after a crash, pass reliable=True."
+            "This failure needs a lost message. If yours are resent until they arrive, "
+            "even after a crash, pass reliable=True."
         )
     return " ".join(said).strip()
 

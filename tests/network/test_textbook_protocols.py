@@ -41,3 +41,4 @@ def is_stale(world):
     world = net.replay(names["system"], found.shortest)
 
     assert "read an old value" in repr(names["show_result"](world))
+    assert "lost" not in found.bounds  # the writes only have to be late
