@@ -123,7 +123,7 @@ def _spelled(judge: Judge, schedule: str, has_failed: bool) -> tuple[str, bool]:
 
 
 def _without_needless_losses(judge: Judge, printed: str) -> str:
-    """Let a failure's lost messages arrive at its end, if it then fails all the same."""
+    """Let a failure's lost messages arrive at its end, if it then still fails."""
     run = played(judge.setup, printed)
     if not run.shared.has_losses or judge.setup.chance.is_unseeded:
         return printed
@@ -183,8 +183,8 @@ def _about_the_failure(setup: Setup, world: ModelWorld) -> str:
     said = [_about_the_delay(setup)] * (setup.delay != ANY_LENGTH)
     if world.has_losses:
         said.append(
-            "This failure needs a lost message. If yours are resent until they arrive, "
-            "even after a crash, pass reliable=True."
+            "This failure needs a lost message. If yours are resent until they "
+            "arrive, even after a crash, pass reliable=True."
         )
     return " ".join(said).strip()
 
