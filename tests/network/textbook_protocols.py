@@ -5,7 +5,6 @@ MODELS[name](fixed) returns (system, options) for explore(system, **options).
 # Each function holds a whole model, whose branches add up.
 # ruff: noqa: C901
 
-
 import uuid
 from collections import Counter
 
