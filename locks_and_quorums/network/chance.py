@@ -9,9 +9,11 @@ from base64 import urlsafe_b64encode
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from contextvars import ContextVar
+from dataclasses import is_dataclass
 from functools import partial
+from operator import setitem
 from random import Random
-from types import BuiltinFunctionType, ModuleType
+from types import BuiltinFunctionType, CellType, ModuleType
 from typing import Any
 
 from .calls import models_frame
@@ -74,17 +76,31 @@ def drawing_with(
     places += [
         (imported, k, by_id[id(v)]) for k, v in imported.items() if id(v) in by_id
     ]
-    before = [(names, name, names[name]) for names, name, _ in places]
+    swaps = [
+        (partial(setitem, names, k), names[k], source) for names, k, source in places
+    ]
+    for cell in _cells_of_classes(imported):
+        if source := by_id.get(id(cell.cell_contents)):
+            put = partial(setattr, cell, "cell_contents")
+            swaps.append((put, cell.cell_contents, source))
     state, token = random.getstate(), _DRAWER.set(drawer)
     try:
-        for names, name, source in places:
-            names[name] = _STAND_INS[source]
+        for put, _, source in swaps:
+            put(_STAND_INS[source])
         yield
     finally:
-        for names, name, value in before:
-            names[name] = value
+        for put, before, _ in swaps:
+            put(before)
         _DRAWER.reset(token)
         random.setstate(state)
+
+
+def _cells_of_classes(names: dict[str, Any]) -> Iterator[CellType]:
+    """Yield the cells in which dataclasses keep each `default_factory`."""
+    for kind in names.values():
+        if isinstance(kind, type) and is_dataclass(kind):
+            cells = getattr(kind.__init__, "__closure__", None) or ()
+            yield from (each for each in cells if each != CellType())
 
 
 def seeded(system: object) -> Any:

@@ -169,8 +169,8 @@ def _reason(setup: Setup, has_failed: bool) -> str:
         )
     if setup.lost_track:
         return (
-            f"the search can't follow the time ({setup.lost_track}), so only add, "
-            "subtract and compare times, as in `now() < start + 60`"
+            f"the search can't follow the time ({setup.lost_track}), so use only "
+            "the difference between two times, as in `now() - start < 60`"
         )
     if has_failed:
         return "a run fails with exact times, but not with Python's rounded ones"

@@ -114,7 +114,8 @@ class Task(Future):
     """Work that runs alongside its client's or server's other work. Can be awaited."""
 
     owner: Gathering | None = None  # if that has started it, and nothing else has it
-    is_straggler = False  # whether the quorum that started it has gone on without it
+    is_straggler = False  # whether a quorum has gone on without it
+    is_polled = False
 
     def __init__(
         self, scheduler: Scheduler, call: Call[Any], is_root: bool, context: Context
@@ -127,6 +128,11 @@ class Task(Future):
         self._awaited: Future | None = None
         self._must_cancel = False
         self._msg: object = None  # of the latest `cancel`
+
+    def done(self) -> bool:
+        """Say whether it has finished. Asking that is one way to wait for it."""
+        self.is_polled = True
+        return self.is_done
 
     def __repr__(self) -> str:
         return f"task {getattr(self.coroutine, '__name__', '')}"

@@ -31,6 +31,7 @@ class Line:
     operators: set[str] = field(default_factory=set)  # except one that joins lists
     collects: bool = False  # whether it builds a list, a tuple or a dict
     raises: bool = False
+    awaits: bool = False
     last: int = 0  # the line on which the calls that begin here end
 
     def __str__(self) -> str:
@@ -41,6 +42,7 @@ class Line:
         kind, value = instruction.opname, instruction.argval
         names = value if isinstance(value, tuple) else (value,)  # 3.13 pairs them
         self.collects |= kind in COLLECTIONS
+        self.awaits |= kind == "GET_AWAITABLE"
         self.raises |= kind == "RAISE_VARARGS"
         end = instruction.positions and instruction.positions.end_lineno
         self.last = max(self.last, (end or 0) * kind.startswith(("CALL", "RAISE")))

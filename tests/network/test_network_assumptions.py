@@ -31,7 +31,7 @@ class Node(net.Server):
         return await self.peer.add()
 
     async def add_in_the_background(self):
-        net.create_task(self.peer.add())
+        net.create_task(helper(self.peer))
         return await self.add()
 
     async def lock(self):
@@ -82,6 +82,34 @@ async def helper(node):
     await node.add()
 
 
+async def fires_and_forgets(a, b):
+    await a.add()
+    net.create_task(b.add())
+
+
+async def has_its_own_tasks(a, b):
+    await net.quorum(1, [net.create_task(each.add()) for each in (a, b)])
+
+
+async def awaits_it_later(a, b):
+    task = net.create_task(b.add())
+    await net.quorum(1, [a.add(), task])
+    await task
+
+
+async def polls_it(a, b):
+    tasks = [net.create_task(each.add()) for each in (a, b)]
+    await net.wait_until(lambda: all(each.done() for each in tasks))
+
+
+def test_a_task_that_is_waited_for_in_the_end_is_not_lost(explore):
+    def b_missed_it(world):
+        return not world.servers["b"].log
+
+    assert explore(nodes(awaits_it_later), b_missed_it).ok
+    assert explore(nodes(polls_it), b_missed_it).ok
+
+
 @pytest.mark.parametrize(
     "client",
     [
@@ -89,8 +117,17 @@ async def helper(node):
         gives_up,
         lambda a, b: net.quorum(1, [a.add(), b.add()]),
         lambda a, b: net.quorum(1, [helper(a), helper(b)]),
+        fires_and_forgets,
+        has_its_own_tasks,
     ],
-    ids=["a send", "after a timeout", "a straggler", "a straggling helper"],
+    ids=[
+        "a send",
+        "after a timeout",
+        "a straggler",
+        "a straggling helper",
+        "a task",
+        "its task",
+    ],
 )
 def test_a_message_that_nobody_waits_for_can_be_lost(explore, client):
     found = explore(nodes(client), differ)
@@ -272,7 +309,9 @@ def generators():
 
 
 @pytest.mark.parametrize("name", ["bad", "invariant"])
-@pytest.mark.parametrize("kind", [list, tuple, set, iter, lambda x: (y for y in x)])
+@pytest.mark.parametrize(
+    "kind", [list, tuple, set, iter, lambda x: {"a": False}, lambda x: (y for y in x)]
+)
 def test_a_check_of_several_conditions_is_an_error(name, kind):
     check = {name: lambda world: kind([False])}
 

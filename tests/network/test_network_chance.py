@@ -7,6 +7,7 @@ import subprocess
 import sys
 import uuid
 import zlib
+from dataclasses import dataclass, field
 from random import random as uniform
 from uuid import uuid4
 
@@ -17,6 +18,11 @@ from random_systems import merging
 from locks_and_quorums import network as net
 
 OWN, NUMPY = random.Random(1), np.random.default_rng(1)
+
+
+@dataclass
+class Request:
+    key: uuid.UUID = field(default_factory=uuid.uuid4)
 
 
 class Store(net.Server):
@@ -90,6 +96,7 @@ def test_an_order_of_strings_that_hold_tokens_does_not_pass():
     "token",
     [
         lambda: uuid.uuid4(),
+        lambda: Request().key,
         lambda: str(uuid4()),
         lambda: uuid4().hex[:8],
         lambda: f"lock-{uuid4()}",

@@ -2,6 +2,7 @@
 
 import json
 import math
+from dataclasses import dataclass
 from datetime import timedelta
 from functools import partial
 
@@ -11,6 +12,11 @@ from random_systems import merging
 
 from locks_and_quorums import network as net
 from locks_and_quorums.figures import picture
+
+
+@dataclass
+class Grant:
+    at: float
 
 
 class Lock(net.Server):
@@ -195,7 +201,8 @@ def test_a_time_can_be_printed_noted_and_returned(capsys):
             "It's",
             f"{net.now():.1f}",
         )
-        net.note(f"at {net.now()}")
+        net.note(f"at {net.now()}, or {round(net.now())}, with {Grant(net.now())}")
+        net.note(Grant(net.now()))
         return isinstance(net.now(), float), net.now()
 
     found = net.explore(alone(client), lambda world: not world.results["Ann"][0])

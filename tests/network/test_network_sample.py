@@ -301,7 +301,7 @@ def test_only_a_run_that_raises_shows_what_it_printed(capsys):
 def test_a_generator_that_no_seed_decides_is_refused():
     own = random.Random()
 
-    with pytest.raises(net.ModelError, match="seed doesn't decide what this draws"):
+    with pytest.raises(net.ModelError, match="seed may not decide what this draws"):
         net.sample(system, results, latency=lambda *_: own.random())
 
 

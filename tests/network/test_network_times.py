@@ -58,6 +58,37 @@ def test_any_unit_gives_the_run_that_milliseconds_do(unit, start):
     assert ties(unit, start) == ties(lambda n: 100 * n, start)
 
 
+@pytest.mark.parametrize("start", [0, 1, 0.1, 2e6])
+def test_a_sleep_never_ends_before_its_deadline(start):
+    async def client():
+        deadline = net.now() + random.uniform(150, 300)
+        await net.sleep(deadline - net.now())
+        return {"is_due": net.now() >= deadline and not deadline > net.now()}
+
+    rows = net.sample(
+        lambda: {"Ann": client()},
+        lambda world: world.results["Ann"],
+        runs=200,
+        start_at={"Ann": start},
+    )
+
+    assert {row["is_due"] for row in rows} == {True}
+
+
+@pytest.mark.parametrize("rate", [0.3, 0.03, 7])
+def test_a_wait_for_a_refill_ends(rate):
+    async def client():
+        tokens, last = 0, net.now()
+        for _ in range(5):
+            while tokens < 1:
+                await net.sleep((1 - tokens) / rate)
+                tokens, last = tokens + (net.now() - last) * rate, net.now()
+            tokens -= 1
+        return net.now()
+
+    assert net.run({"Ann": client()}).results["Ann"] == pytest.approx(5 / rate)
+
+
 def test_a_column_of_times_is_numeric():
     async def client():
         await net.sleep(0.1)

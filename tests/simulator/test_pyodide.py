@@ -71,7 +71,7 @@ def test_a_seed_gives_the_same_rows(here, there):
 
 
 def test_merging_agrees_with_the_full_search_there(there):
-    assert set(there["merging"]) == {"agree", "too big"}
+    assert set(there["merging"]) == {"agree"}
 
 
 def test_searches_find_the_same(here, there):

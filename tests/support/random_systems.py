@@ -121,7 +121,7 @@ def ending(world, results):
 """
 OPTIONS = [{}, {}, {}, {"crash": "x"}, {"restart": "y"}, {"crash": "a"}]
 ASSUMPTIONS = [{}, {}, {}, {"delay": 2}, {"reliable": True}]
-MOST_INTERLEAVINGS = 1_000
+MOST_INTERLEAVINGS = 4_000
 HOSTILE_RUNS = 150
 
 
@@ -158,14 +158,17 @@ def generated(rng, most):
     """Return a system, a function that names its state, options and a unit of time."""
     unit = rng.choice([1, 1, 0.1, 1_000_000])
     names = {"__name__": "model", "UNIT": unit, "ORDER": rng.choice([sorted, list])}
-    exec(SERVERS + client("a", rng, most) + client("b", rng, 2) + SYSTEM, names)
+    exec(
+        SERVERS + client("a", rng, most) + client("b", rng, max(most - 1, 1)) + SYSTEM,
+        names,
+    )
     return names["system"], names["ending"], rng.choice(OPTIONS), unit
 
 
 def compare(seed):
     """Return "agree" if all searches reach the same endings and the same states."""
     rng, states = Random(seed), {}
-    system, ending, options, _ = generated(rng, most=1 + seed % 2)
+    system, ending, options, _ = generated(rng, most=1 + (seed % 3 == 0))
     options = options | rng.choice(ASSUMPTIONS)
 
     def watch(world, results):

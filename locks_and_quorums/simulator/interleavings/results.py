@@ -53,7 +53,8 @@ def is_true(answer: Any, name: str, error: type[BaseException] = TypeError) -> b
         raise error(
             f"`{name}` can't be an `async def`. Have it read the state directly."
         )
-    is_conditions = isinstance(answer, Collection) and {*map(type, answer)} == {bool}
+    items = answer.values() if isinstance(answer, dict) else answer
+    is_conditions = isinstance(items, Collection) and {*map(type, items)} == {bool}
     if is_conditions or isinstance(answer, list | Iterator):
         raise error(
             f"`{name}` returned a {type(answer).__name__}, and not True or False. To "

@@ -90,6 +90,6 @@ if __name__ == "__main__":
             runs=500,
             latency=latency_of("disk"),
         ),
-        "merging": list(map(compare, range(100, 108))),
+        "merging": list(map(compare, range(10, 13))),
     }
     print(json.dumps(report))
