@@ -114,7 +114,7 @@ class Task(Future):
     """Work that runs alongside its client's or server's other work. Can be awaited."""
 
     owner: Gathering | None = None  # if that has started it, and nothing else has it
-    is_straggler = False  # whether a quorum has gone on without it
+    quorums_past = 0  # that have gone on without it
     is_polled = False
 
     def __init__(

@@ -88,19 +88,22 @@ def _receivers(frame: FrameType | None) -> Iterator[Line]:
         frame = frame.f_back if any(code.co_name in x.writes for x in here) else None
 
 
-def is_printing(frame: FrameType, or_raising: bool = True) -> bool:
+def is_printing(frame: FrameType) -> bool:
     """Say whether some code is only wording a remark, a log's line or an error."""
     return any(
         line.number <= frame.f_lineno <= line.last
         and not line.awaits
-        and (_only_prints(line) or (line.raises and or_raising))
+        and (_only_prints(line) or line.raises)
         for line in lines_in(frame.f_code)
     )
 
 
 def _only_prints(line: Line) -> bool:
-    callee = line.paths[0][-1] if line.paths else ""
-    return callee in {"print", "note", *LOG_LEVELS} and _is_output(line)
+    callee = line.paths[0] if line.paths else [""]
+    is_own = callee == ["self", "note"]
+    return (
+        callee[-1] in {"print", "note", *LOG_LEVELS} and _is_output(line) and not is_own
+    )
 
 
 def _is_output(line: Line) -> bool:

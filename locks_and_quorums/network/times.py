@@ -1,12 +1,12 @@
-"""Keep times to nine decimal places, so that 0.1 + 0.2 is 0.3, as 100 + 200 is 300."""
+"""Add decimal times exactly, so that 0.1 + 0.2 is 0.3, as 100 + 200 is 300."""
 
-from math import ceil, floor
+from math import floor
 from numbers import Integral, Real
 from typing import Any
 
-TICKS = 10**9  # in one unit of time. Platforms also disagree on a logarithm's last bit
-NOISE = 1e-6  # in a billion: a float's last few bits
-LARGE = 1e6  # beyond which a float has fewer than nine decimal places
+TICKS = 10**9  # in one unit of time
+LARGE = 1e4  # from which nine decimal places are too many to tell from a float's error
+NOISE = 1e-15  # as a share of a float: its last few bits
 
 
 def as_number(value: object) -> float | None:
@@ -18,30 +18,27 @@ def as_number(value: object) -> float | None:
     return int(value) if isinstance(value, Integral) else float(value)
 
 
-def rounded(time: float) -> float:
-    """Remove the error that adding floats has left in a time.
+def in_ticks(time: float) -> float:
+    """Round a drawn delay, since platforms disagree on a logarithm's last bit."""
+    # This is several times sooner than `round`.
+    return floor(time * 1e9 + 0.5) / 1e9 if time < LARGE else round(time, 9)
 
-    >>> rounded(0.1 + 0.2), rounded(3), rounded(1e9 + 0.1 + 0.2)
-    (0.3, 3, 1000000000.3)
+
+def rounded(time: float, size: float = 0) -> float:
+    """Remove the error that adding floats of some size leaves in a decimal time.
+
+    Any other time stays as it is, so that it still equals what a model has computed.
+
+    >>> rounded(0.1 + 0.2), rounded(1e9 + 0.1 + 0.2), rounded(3), rounded(1 / 3)
+    (0.3, 1000000000.3, 3, 0.3333333333333333)
     """
-    if type(time) is not float and isinstance(time, (int, Integral)):
-        return int(time)
-    if (
-        -LARGE < (time := float(time)) < LARGE
-    ):  # several times sooner than `round(time, 9)`
-        return floor(time * 1e9 + 0.5) / 1e9
-    return float(f"{time:.15g}")
-
-
-def rounded_up(length: float) -> float:
-    """Return the length of a wait, which mustn't end before its time.
-
-    >>> rounded_up(1 / 3), rounded_up(3 * 0.1), rounded_up(1e-12)
-    (0.333333334, 0.3, 1e-09)
-    """
-    if type(length) is int or not 0 < length < LARGE:
-        return length
-    return ceil(length * (1e9 - NOISE)) / 1e9
+    if type(time) is not float:
+        return int(time) if isinstance(time, (int, Integral)) else rounded(float(time))
+    if -LARGE < time < LARGE and size < LARGE:
+        near = floor(time * 1e9 + 0.5) / 1e9
+    else:
+        near = float(f"{time:.13g}") if size <= abs(time) else round(time, 3)
+    return near if abs(near - time) <= NOISE * (abs(time) + size) else time
 
 
 def _comparing(operation: Any) -> Any:
@@ -54,7 +51,7 @@ def _comparing(operation: Any) -> Any:
 def _rounding(operation: Any) -> Any:
     def method(self: float, other: object) -> Any:
         result = operation(self, other)
-        return result if result is NotImplemented else Time(rounded(result))
+        return result if result is NotImplemented else Time(rounded(result, abs(self)))
 
     return method
 
@@ -62,10 +59,8 @@ def _rounding(operation: Any) -> Any:
 class Time(float):
     """What `now()` returns if it isn't whole, so that deadlines are exact too.
 
-    >>> Time(0.1) + 0.2, 0.3 - Time(0.1)
-    (0.3, 0.2)
-    >>> Time(0.333333333) >= 1 / 3
-    True
+    >>> Time(0.1) + 0.2, Time(1000.3) - 1000.1, Time(0.3) >= 3 * 0.1
+    (0.3, 0.2, True)
     """
 
     __slots__ = ()

@@ -84,7 +84,11 @@ async def helper(node):
 
 async def fires_and_forgets(a, b):
     await a.add()
-    net.create_task(b.add())
+    net.note(net.create_task(b.add()).done())
+
+
+async def gathers(node):
+    await net.gather(node.add())
 
 
 async def has_its_own_tasks(a, b):
@@ -119,6 +123,7 @@ def test_a_task_that_is_waited_for_in_the_end_is_not_lost(explore):
         lambda a, b: net.quorum(1, [helper(a), helper(b)]),
         fires_and_forgets,
         has_its_own_tasks,
+        lambda a, b: net.quorum(1, [gathers(a), gathers(b)]),
     ],
     ids=[
         "a send",
@@ -127,6 +132,7 @@ def test_a_task_that_is_waited_for_in_the_end_is_not_lost(explore):
         "a straggling helper",
         "a task",
         "its task",
+        "its gather",
     ],
 )
 def test_a_message_that_nobody_waits_for_can_be_lost(explore, client):

@@ -165,6 +165,7 @@ def test_it_follows_sums_and_rates(explore, client, ok):
         lambda t: {t: 1},
         lambda t: timedelta(seconds=t),
         json.dumps,
+        lambda t: (net.note(f"{(whole := round(t))}"), whole),
     ],
 )
 def test_arithmetic_that_hides_a_deadline_never_passes(hide):
@@ -201,7 +202,7 @@ def test_a_time_can_be_printed_noted_and_returned(capsys):
             "It's",
             f"{net.now():.1f}",
         )
-        net.note(f"at {net.now()}, or {round(net.now())}, with {Grant(net.now())}")
+        net.note(f"at {net.now()}, with {Grant(net.now())}")
         net.note(Grant(net.now()))
         return isinstance(net.now(), float), net.now()
 

@@ -59,11 +59,11 @@ def test_any_unit_gives_the_run_that_milliseconds_do(unit, start):
 
 
 @pytest.mark.parametrize("start", [0, 1, 0.1, 2e6])
-def test_a_sleep_never_ends_before_its_deadline(start):
+def test_a_sleep_ends_at_its_deadline(start):
     async def client():
         deadline = net.now() + random.uniform(150, 300)
         await net.sleep(deadline - net.now())
-        return {"is_due": net.now() >= deadline and not deadline > net.now()}
+        return {"is_due": deadline <= net.now() <= deadline}
 
     rows = net.sample(
         lambda: {"Ann": client()},
@@ -75,7 +75,19 @@ def test_a_sleep_never_ends_before_its_deadline(start):
     assert {row["is_due"] for row in rows} == {True}
 
 
-@pytest.mark.parametrize("rate", [0.3, 0.03, 7])
+@pytest.mark.parametrize("length", [1 / 3, 10 / 3, 20 / 3, 0.1, 1])
+def test_a_tie_with_a_timeout_goes_the_same_way_for_any_length(length):
+    async def client(echo):
+        with pytest.raises(TimeoutError):
+            await net.wait_for(echo.swap(1), 2 * length)
+        return net.now()
+
+    world = net.run({"Echo": (echo := Echo()), "Ann": client(echo)}, latency=length)
+
+    assert world.results == {"Ann": 2 * length}
+
+
+@pytest.mark.parametrize("rate", [0.1, 0.3, 0.03, 7])
 def test_a_wait_for_a_refill_ends(rate):
     async def client():
         tokens, last = 0, net.now()

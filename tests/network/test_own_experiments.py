@@ -163,7 +163,7 @@ async def worker(replica):
 
 @pytest.mark.parametrize("play", [partial(net.run, limit=5_000), net.explore])
 def test_a_run_that_never_stops_names_the_line_that_loops(play):
-    looping = r"`await (net.sleep\(1\)|replica.write\(1\))`: Ann (never|is still)"
+    looping = r"`await (net.sleep\(1\)|replica.write\(1\))`: Ann (hasn't|is still)"
 
     with pytest.raises(net.ModelError, match=looping):
         play(with_replicas(worker, 1))

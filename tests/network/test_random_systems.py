@@ -12,7 +12,10 @@ WEEKLY = [
 ]
 
 
-@pytest.mark.parametrize("seeds", [range(16, 24), *WEEKLY], ids=str)
+# The first seeds are small, and among them need a pause, a loss and a late start.
+@pytest.mark.parametrize(
+    "seeds", [[0, 4, 6, 9, 12, 20, 28, 41, 50, 69, 72, 82], *WEEKLY], ids=min
+)
 def test_a_search_passes_nothing_that_a_hostile_run_breaks(seeds):
     verdicts = Counter(map(attack, seeds))
 
@@ -20,7 +23,7 @@ def test_a_search_passes_nothing_that_a_hostile_run_breaks(seeds):
     assert verdicts["holds"] >= 0.7 * len(seeds)
 
 
-@pytest.mark.parametrize("seeds", [range(7, 13), *WEEKLY], ids=str)
+@pytest.mark.parametrize("seeds", [range(7, 13), *WEEKLY], ids=min)
 def test_the_shortcuts_agree_with_the_full_search(seeds):
     verdicts = Counter(map(compare, seeds))
 

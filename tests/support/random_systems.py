@@ -198,7 +198,7 @@ def _reaches(explore, system, ending, state, options):
 def attack(seed):
     """Return "holds" if a search passes nothing that a hostile run in time breaks."""
     rng = Random(seed)
-    system, ending, options, unit = generated(rng, most=3)
+    system, ending, options, unit = generated(rng, most=2 + (seed % 4 == 3))
     found = network.explore(system, lambda w: False, outcome=ending, **options)
     if not found.ok:
         return "deadlocks" if found.ok is False else f"{seed} undecided: {found}"

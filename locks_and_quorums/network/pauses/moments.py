@@ -170,8 +170,7 @@ def _guessing(name: str) -> Callable[..., Any]:
         while frame and frame.f_code.co_name in WORDING:  # as a dataclass's does
             frame = models_frame(frame.f_back)
         if frame:
-            is_shown = name in (*WORDING, "__float__", "__int__", "__round__")
-            is_harmless = is_shown and is_printing(frame, or_raising=name in WORDING)
+            is_harmless = name in WORDING and is_printing(frame)
         else:  # the course words it for the picture
             is_harmless = name in (*WORDING, "__round__")
         others = [x.guessed() if type(x) is Moment else x for x in args]
