@@ -4,14 +4,21 @@ Clients' clocks can be skewed, but the order can be an accident of how a file wa
 assembled. Only an index says which to trust.
 """
 
+import re
 from contextlib import suppress
 from datetime import UTC, datetime
+from decimal import MAX_PREC, Context, Decimal, InvalidOperation
 from math import inf
 from typing import Any, NamedTuple
 
+from .edn import Real
 from .history import shorten
 
+Time = float | Decimal
 NO_TIME = (None, -1)  # Jepsen writes -1 for an event that has none
+TIME_OF_DAY = re.compile(r"\d[T ]\d|:")  # digits alone could pass for a date
+FRACTION = re.compile(r"[.,](\d+)")
+EXACT = Context(MAX_PREC)
 
 
 class Span(NamedTuple):
@@ -20,17 +27,27 @@ class Span(NamedTuple):
     where: str
     call: int
     ret: float  # infinite if it never returned
-    call_time: float
-    ret_time: float
+    call_time: Time
+    ret_time: Time
 
 
-def read_time(value: Any) -> float | None:
-    """Return a number that sorts as a number or a timestamp does, or else None."""
-    if isinstance(value, str) and ":" in value:  # digits alone could pass for a date
-        with suppress(ValueError):
+def read_time(value: Any) -> Time | None:
+    """Return a number that sorts as a number or a timestamp does, or else None.
+
+    A float has about 16 digits, and a time in nanoseconds has 19.
+
+    >>> read_time("20270104T090000,000000001Z")
+    Decimal('1799053200.000000001')
+    """
+    with suppress(ValueError, InvalidOperation):
+        if isinstance(value, str) and TIME_OF_DAY.search(value):
             time = datetime.fromisoformat(value.replace(" +", "+").replace(" -", "-"))
-            return time.replace(tzinfo=time.tzinfo or UTC).timestamp()
-    return value if isinstance(value, int | float) and value >= 0 else None
+            time = time.replace(microsecond=0, tzinfo=time.tzinfo or UTC)
+            fraction = found[1] if (found := FRACTION.search(value)) else 0
+            return EXACT.add(int(time.timestamp()), Decimal(f".{fraction}"))
+        if isinstance(value, int | float) and value >= 0:
+            return Decimal(value.digits) if isinstance(value, Real) else value
+    return None
 
 
 def unreadable_time(where: str, value: Any) -> str:
@@ -48,7 +65,8 @@ def first_disagreement(spans: list[Span]) -> str:
         [(span.call, True, span) for span in spans]
         + [(span.ret, False, span) for span in spans if span.ret != inf]
     )
-    latest_call = latest_ret = -inf
+    latest_call: Time = -inf
+    latest_ret: Time = -inf
     for _, is_call, span in events:
         if span.call_time < latest_ret if is_call else span.ret_time < latest_call:
             return span.where

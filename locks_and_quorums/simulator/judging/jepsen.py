@@ -12,6 +12,7 @@ from typing import Any, NamedTuple, NoReturn
 from .clocks import (
     NO_TIME,
     Span,
+    Time,
     depends_on_the_order,
     first_disagreement,
     read_time,
@@ -35,7 +36,7 @@ class Event(NamedTuple):
     name: str
     key: Any
     value: Any
-    time: float | None
+    time: Time | None
     is_indexed: bool
 
     def reject(self, problem: str) -> NoReturn:
@@ -115,13 +116,14 @@ def _spans(pairs: Pairs) -> Iterator[Span]:
     for call, end in pairs:
         if call.time is None or (end and end.kind == "fail"):
             continue
-        ret = ret_time = inf
+        ret: float = inf
+        ret_time: Time = inf
         if end and end.kind == "ok" and end.time is not None:
             ret, ret_time = end.position, end.time
         yield Span(call.where, call.position, ret, call.time, ret_time)
 
 
-def _time(where: str, value: Any, doubts: list[str]) -> float | None:
+def _time(where: str, value: Any, doubts: list[str]) -> Time | None:
     """Read a time, and note the first one that is unreadable."""
     time = read_time(value)
     if time is None and value not in NO_TIME and not doubts:

@@ -170,6 +170,14 @@ def in_two_zones(second):
 
 ZONES = ["", "Z", "+01:00", "-0330", ".25+00", " +0100"]
 TIMESTAMPS = [f"2027-01-04T09:00:{{}}{zone}".format for zone in ZONES]
+TIMESTAMPS += [
+    "20270104T0900{}Z".format,
+    "20270104T090000,0000000{}+0100".format,
+    "2027-W01-1T09:00:{}".format,
+    "2027-01-04T09:00:00.0000000{}Z".format,
+    "1970-01-01T00:00:00.{}+01:00".format,
+    f"2027-01-04 09:00:00.{'0' * 40}{{}}".format,
+]
 
 
 @pytest.mark.parametrize("clock", [int, float, in_two_zones, *TIMESTAMPS])
@@ -180,6 +188,26 @@ def test_logs_joined_end_to_end_get_no_verdict(clock):
     assert joined.status == "bad input"
     assert "line 3" in joined.message
     assert (merged.status, merged.warnings) == ("not linearizable", ())
+
+
+@pytest.mark.parametrize(
+    "event",
+    [
+        '{{"process": {}, "type": "{}", "f": "{}", "value": {}, "time": {}}}',
+        "{{:process {}, :type :{}, :f :{}, :value {}, :time {}}}",
+        "{{:process {}, :type :{}, :f :{}, :value {}, :time {}M}}",
+    ],
+)
+def test_seconds_keep_more_digits_than_a_float_has(event):
+    def history(*rows):
+        operations = ("write", 1), ("read", "null" if '"' in event else "nil")
+        return "\n".join(
+            event.format(p, kind, *operations[p], f"1799053200.0000000{time}")
+            for p, kind, time in rows
+        )
+
+    assert check_history(history(*READ, *WRITE)).status == "bad input"
+    assert check_history(history(*WRITE, *READ)).status == "not linearizable"
 
 
 @pytest.mark.parametrize(
@@ -243,7 +271,8 @@ def test_a_logs_timestamps_are_compared_too(prefix):
 
 
 @pytest.mark.parametrize(
-    "time", ["{}", "09:00:{}", "2027-01-04 09:00:{} CET", "2027-13-04T09:00:{}Z"]
+    "time",
+    ["{}", "{}270104", "09:00:{}", "2027-01-04 09:00:{} CET", "2027-13-04T09:00:{}Z"],
 )
 def test_times_that_cannot_be_read_need_an_index(time):
     report = check_history(events(*READ, *WRITE, clock=time.format))
