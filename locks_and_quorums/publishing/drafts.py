@@ -1,10 +1,10 @@
-"""A draft is an unlisted chapter. Its topic folder stays private unless it's used."""
+"""A topic's folder is a draft, and stays private, until a published page uses it."""
 
 import re
 from pathlib import Path
 
 from locks_and_quorums.discovery import NAME
-from locks_and_quorums.layout import PACKAGE, files_under
+from locks_and_quorums.layout import GENERATED, PACKAGE, files_under
 
 from .listing import exclusions
 
@@ -17,23 +17,30 @@ USE = (
 QUESTION_ID = re.compile(r"""(?m)^[ -]*id: *["']?([\w-]+)""")
 
 
-def unused_drafts(root: Path, private: set[Path], published: str) -> set[Path]:
-    """Add the drafts' topics to the private files, except for what is used.
-
-    `published` is the text of the listed pages, and of the modules that they import.
-    """
-    topics = set(root.glob(f"{PACKAGE.name}/topics/*/"))
-    pages = {t: root / "book" / f"{t.name.replace('_', '-')}.ipynb" for t in topics}
-    names = {path.name for path in private}  # the notebook may have been put away
-    drafts = {
-        topic
-        for topic, page in pages.items()
-        if page in private or (page.name in names and not page.exists())
+def topic_pages(root: Path) -> dict[Path, Path]:
+    """Return each topic's folder, with the place of the chapter that has its name."""
+    return {
+        topic: root / "book" / f"{topic.name.replace('_', '-')}.ipynb"
+        for topic in root.glob(f"{PACKAGE.name}/topics/*/")
+        if topic.name not in GENERATED
     }
-    used, private = topics - drafts, set(private)
-    while drafts and used:  # a draft that is used can use another
+
+
+def unused_drafts(
+    root: Path, private: set[Path], chapters: set[Path], published: str
+) -> set[Path]:
+    """Add every topic to the private files, except for what is used.
+
+    Each of the `chapters` uses the topic of its name. `published` is the text of the
+    listed pages, and of the modules that they import.
+    """
+    pages, private = topic_pages(root), set(private)
+    drafts = {topic for topic, page in pages.items() if page not in chapters}
+    used = pages.keys() - drafts
+    while drafts:  # a draft that is used can use another
         published += "".join(map(_code_of, used))
-        used = {topic for topic in drafts if _is_used(topic, published)}
+        if not (used := {topic for topic in drafts if _is_used(topic, published)}):
+            break
         drafts -= used
         for topic in used:
             is_kept_back = exclusions(root)(f"book/{pages[topic].name}")

@@ -6,7 +6,6 @@ The notebooks, the downloads and the wheel all go through here.
 import json
 import re
 from collections.abc import Iterator
-from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
@@ -14,11 +13,13 @@ from markdown_it.token import Token
 
 from locks_and_quorums.source_note import is_source_note
 
+from .cell_needs import unmet_needs
 from .page_uses import PARSER
 
 Json = dict[str, Any]
 ADVICE = "If students need it, use `hide-` in place of `remove-`, which folds it."
 LEFT_OUT = "left_out"
+NEEDS = "needs_hidden"
 TASK = re.compile(r"(?m)^\s*%%task\b")
 # Such code has nothing that its output doesn't show, and a notebook must run it.
 SHOWS_THE_COURSE = re.compile(
@@ -42,13 +43,7 @@ def shown_notebook(notebook: Json) -> tuple[Json, list[str]]:
     """Return a notebook without its hidden parts, and a name for each of those."""
     # A wheel's copy has lost them already, and `lab` names them all the same.
     cells, omitted = [], [*notebook.get("metadata", {}).get(LEFT_OUT, ())]
-    prose = "".join(
-        "".join(cell["source"])
-        for cell in notebook["cells"]
-        if cell["cell_type"] == "markdown" and "remove-cell" not in _tags(cell, {})
-    )
-    for number, cell in enumerate(notebook["cells"], 1):
-        shown = _shown_cell(cell, notebook.get("metadata", {}), prose)
+    for number, cell, shown in _with_shown_cells(notebook):
         if shown is None:
             omitted.append(f"cell {number}")
             continue
@@ -57,6 +52,17 @@ def shown_notebook(notebook: Json) -> tuple[Json, list[str]]:
             if cell.get(part) and shown[part] != cell[part]:
                 omitted.append(f"the {name} of cell {number}")
     return notebook | {"cells": cells}, omitted
+
+
+def hidden_needs(notebook: Json, folder: Path) -> list[str]:
+    """Say which of a notebook's remaining cells can't run without a hidden one."""
+    cells = {
+        number: ("".join(cell["source"]), bool(shown and shown["source"]))
+        for number, cell, shown in _with_shown_cells(notebook)
+        if cell["cell_type"] == "code" and cell["source"]
+    }
+    # A wheel's copy no longer has the cells that would tell.
+    return [*notebook.get("metadata", {}).get(NEEDS, ()), *unmet_needs(cells, folder)]
 
 
 def shown_markdown(text: str) -> tuple[str, list[str]]:
@@ -78,18 +84,33 @@ def shown_file(path: Path) -> tuple[bytes, list[str]]:
     if path.suffix == ".md":
         text, omitted = shown_markdown(content.decode("utf-8", "surrogateescape"))
         return text.encode("utf-8", "surrogateescape"), omitted
-    if path.suffix == ".ipynb":
-        with suppress(ValueError, KeyError, TypeError, AttributeError):  # a build says
-            notebook, omitted = shown_notebook(json.loads(content))
-            if omitted:
-                notebook.setdefault("metadata", {})[LEFT_OUT] = omitted
-                return json.dumps(notebook, indent=1).encode(), omitted
-    return content, []
+    if path.suffix != ".ipynb":
+        return content, []
+    try:
+        notebook, omitted = shown_notebook(whole := json.loads(content))
+    except ValueError, KeyError, TypeError, AttributeError:  # a build says so
+        return content, []
+    if not omitted:
+        return content, []
+    notes = {LEFT_OUT: omitted, NEEDS: hidden_needs(whole, path.parent)}
+    notebook.setdefault("metadata", {}).update(notes)
+    return json.dumps(notebook, indent=1).encode(), omitted
 
 
 def omission_notice(page: str, omitted: list[str]) -> str:
     """Tell an owner what students don't get, and how to change that."""
     return f"Left out what {page} hides: {', '.join(omitted)}. {ADVICE}"
+
+
+def _with_shown_cells(notebook: Json) -> Iterator[tuple[int, Json, Json | None]]:
+    """Yield each cell's number, the cell, and what is left of it."""
+    prose = "".join(
+        "".join(cell["source"])
+        for cell in notebook["cells"]
+        if cell["cell_type"] == "markdown" and "remove-cell" not in _tags(cell, {})
+    )
+    for number, cell in enumerate(notebook["cells"], 1):
+        yield number, cell, _shown_cell(cell, notebook.get("metadata", {}), prose)
 
 
 def _tags(cell: Json, notebook_metadata: Json) -> set[str]:
@@ -113,7 +134,8 @@ def _shown_cell(cell: Json, notebook_metadata: Json, prose: str) -> Json | None:
         and kinds - {"text/plain", "text/markdown"}
         and not TASK.search(source)
     )
-    hides_code = "remove-cell" in tags or ("remove-input" in tags and not draws)
+    is_gone = "remove-cell" in tags or tags >= {"remove-input", "remove-output"}
+    hides_code = is_gone or ("remove-input" in tags and not draws)
     # A model answer's verdict has the solution under it.
     if hides_code and TASK.search(source):
         return None

@@ -135,9 +135,10 @@ def _read(folder):
     for file in (*files, catalogue, key, beside / "references.bib"):
         book.note(file)
     course = Course(folder, book, files)
-    pages = published_pages(book.note(beside.parent / "_toc.yml")) if topics else []
+    toc = beside.parent / "_toc.yml"
+    pages = published_pages(book.note(toc)) if topics else []
     rank = {f: pages.index(chapter_of(f)) for f in topics if chapter_of(f) in pages}
-    drafts = [file for file in topics if pages and file not in rank]
+    drafts = [file for file in topics if toc.is_file() and file not in rank]
     in_order = sorted(files, key=lambda file: (file in drafts, rank.get(file, -1)))
     sources = [read_yaml(file) for file in in_order if file not in (catalogue, key)]
 

@@ -32,6 +32,7 @@ PRIVATE = [
     "book/static/exams/key.txt",
     "book/my-draft.ipynb",
     "locks_and_quorums/topics/my_draft/exercise.py",
+    "locks_and_quorums/topics/no_notebook/exercise_exam.py",
     "locks_and_quorums/topics/quorums/exercise.py.orig",
     "locks_and_quorums/grading/.ipynb_checkpoints/task-checkpoint.py",
 ]

@@ -7,6 +7,7 @@ from building import ROOT
 from nbformat.v4 import new_code_cell, new_markdown_cell, new_notebook, new_output
 
 from locks_and_quorums.publishing.hidden_cells import (
+    hidden_needs,
     shown_file,
     shown_markdown,
     shown_notebook,
@@ -61,6 +62,85 @@ def test_code_that_only_shows_the_course_stays():
     assert shown(hidden, course={}) == {"OUT", "ERR"}  # since it draws nothing
     assert shown(hidden, f"{question}\nanswer = 42") == {"OUT", "ERR"}
     assert shown(hidden, "%%task mine\nCODE", course={}) == set()
+
+
+@pytest.mark.parametrize("source", ["table()", 'reveal("A1")'])
+@pytest.mark.parametrize(
+    "metadata",
+    [
+        {"tags": ["remove-input", "remove-output"]},
+        {"tags": ["remove-input"], "mystnb": {"remove_code_outputs": True}},
+    ],
+)
+def test_a_cell_without_input_or_output_is_gone_whatever_it_drew(source, metadata):
+    table = new_output("display_data", {"text/html": "<table></table>"})
+    cell = new_code_cell(source, metadata=metadata, outputs=[table])
+
+    notebook, _ = shown_notebook(new_notebook(cells=[cell], metadata={"course": {}}))
+
+    assert notebook["cells"] == []
+
+
+def needs(folder, *sources):
+    """A leading `-` hides a cell."""
+    cells = [
+        new_code_cell(
+            source.removeprefix("-"),
+            metadata={"tags": ["remove-cell"] * source.startswith("-")},
+        )
+        for source in sources
+    ]
+    (folder / "lib").mkdir()
+    (folder / "lib/helper.py").touch()
+    return hidden_needs(new_notebook(cells=cells), folder)
+
+
+@pytest.mark.parametrize(
+    ("hidden", "visible", "name"),
+    [
+        ("import numpy as np", "%matplotlib inline\n!ls\nnp.ones(1)", "np"),
+        ("rows = []", "rows = rows + [1]", "rows"),
+        ("n = 1", "%%time\nawait f([n * i for i in range(2)])", "n"),
+        ("def f(): ...", "class A:\n    def g(self): return lambda: f()", "f"),
+        ("%%capture out\nprint(1)", "%timeit -n 5 out.show()", "out"),
+        ("files = !ls", "print(f'{files}')", "files"),
+        ("from math import *", "print(pi)", "pi"),
+        ("%run setup.py", "rows", "rows"),
+        ("%load_ext sql", "%%sql\nSELECT 1", "%sql"),
+        ("import sys; sys.path.append('lib')", "import helper", "import helper"),
+        ("df['lag'] = 1", "df.plot(y='lag')", "df.lag"),
+    ],
+)
+def test_a_cell_that_needs_a_hidden_one_is_found(tmp_path, hidden, visible, name):
+    found = needs(tmp_path, f"-{hidden}", visible, "df = None")
+
+    assert found == [f"cell 2 needs `{name}` from cell 1"]
+
+
+@pytest.mark.parametrize(
+    "sources",
+    [
+        ["def solve(): ...", "-def solve(): return 42", "solve()"],
+        ["-i = x = 1", "for i in []: print(i)\n[x for x in []], lambda x: x, a.x, 'x'"],
+        ["-a = 1", "def f(): return a", "a = 2"],
+        ["-a = 1", "class A:\n    a = 2\n    b = a"],
+        ["-a = 1", "%%task mine\nprint(a)", "%%bash\na", "a +"],
+        ["-a = 1", "-print(a)"],
+        ["print(a)", "-a = 1"],
+        ["-from math import *", "a = 1", "display(len([a]))"],
+        ["import a", "-a.settings['dpi'] = 1", "a.plot()"],
+        ["-%load_ext locks_and_quorums.grading", "%%task mine\n"],  # as setup does
+        ["-import sys; sys.path.append('lib')", "import json"],
+    ],
+)
+def test_a_cell_that_runs_without_the_hidden_one_needs_nothing(tmp_path, sources):
+    assert needs(tmp_path, *sources) == []
+
+
+def test_every_cell_to_bring_back_is_named_at_once(tmp_path):
+    found = needs(tmp_path, "-a = 1", "def f(): return b", "-b = a", "-c = 1", "f()")
+
+    assert found == ["cell 2 needs `b` from cell 3", "cell 3 needs `a` from cell 1"]
 
 
 def test_a_glued_value_stays_only_if_the_page_shows_it():

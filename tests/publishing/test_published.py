@@ -9,6 +9,7 @@ from nbformat.v4 import new_code_cell, new_markdown_cell, new_notebook
 
 from locks_and_quorums.layout import package_files
 from locks_and_quorums.publishing.published import course_files, withheld
+from locks_and_quorums.quiz.source.topic_files import published_pages
 
 TOPICS = "locks_and_quorums/topics"
 
@@ -178,12 +179,33 @@ def test_using_a_question_never_publishes_an_excluded_draft(repository):
     assert repository.withheld() == {"book/my-draft.ipynb", questions}
 
 
-def test_a_draft_that_was_put_away_stays_private(repository):
-    files = {"book/w1/exam/my-draft.ipynb", f"{TOPICS}/my_draft/exercise.py"}
-    for name in files:
+@pytest.mark.parametrize(
+    "notebook",
+    ["book/w1/exam/my-draft.ipynb", "book/draft-exam.ipynb", "my-draft.ipynb", None],
+)
+def test_a_draft_stays_private_wherever_its_notebook_went(repository, notebook):
+    files = {f"{TOPICS}/my_draft/{name}" for name in ("exercise.py", "scripts/a.js")}
+    files |= {notebook} - {None}
+    for name in *files, f"{TOPICS}/raft/x.py":  # which is the course's, though unlisted
         repository.add(name)
 
-    assert repository.withheld() == files
+    assert repository.withheld() == files - {"my-draft.ipynb"}
+
+
+def test_a_placeholder_with_a_drafts_name_publishes_nothing(repository):
+    repository.add("_toc.yml", "root: book/index\nchapters: [{file: book/my-draft}]")
+    repository.add("book/my-draft.md", "# The exam will be here")
+    repository.add(f"{TOPICS}/my_draft/exercise.py")
+
+    assert repository.withheld() == {f"{TOPICS}/my_draft/exercise.py"}
+    assert published_pages(repository.root / "_toc.yml") == []
+
+
+def test_a_topic_needs_no_notebook_of_its_own_if_a_page_uses_it(repository):
+    repository.add(f"{TOPICS}/mine/exercise.py", "NAME = 'my-task'")
+    repository.page(code("%%task my-task"))
+
+    assert repository.withheld() == set()
 
 
 def test_the_pages_python_has_only_the_modules_that_are_imported(repository):
