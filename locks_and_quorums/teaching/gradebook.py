@@ -6,13 +6,9 @@ import re
 from typing import BinaryIO
 
 from .grades import Grade
-from .runner import Status
+from .runner import SCORES
 
 COLUMNS = ("student", "exercise", "status", "score", "message", "notebook", "notes")
-# The other statuses say nothing about the answer, so their score is empty.
-SCORES = {Status.PASSED: 1} | dict.fromkeys(
-    (Status.FAILED, Status.TIMED_OUT, Status.NOT_ATTEMPTED, Status.MISSING), 0
-)
 FORMULA = re.compile(r"\s*[=+\-@\uff1d\uff0b\uff0d\uff20]")
 NUMBER_OR_DATE = re.compile(r"[\d.,/:%\- ]+(e[+-]?\d+)?|true|false", re.I)
 PLAIN_NUMBER = re.compile(r"[1-9]\d{0,10}")  # a student number that is shown as typed

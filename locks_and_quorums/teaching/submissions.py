@@ -7,7 +7,14 @@ from pathlib import Path, PurePosixPath
 from typing import Any
 
 from .exercises import Answer, Exercises
-from .folders import Student, UnreadableError, is_json, read_json, unread_notes
+from .folders import (
+    MAYBE_WORK,
+    Student,
+    UnreadableError,
+    is_json,
+    read_json,
+    unread_notes,
+)
 from .progress import other_json, read_progress_files
 
 MAX_NOTEBOOK_MB = 50
@@ -20,7 +27,8 @@ class Submission:
     `answers` are from notebooks, the newest first. `saved` are from progress files,
     starting with those that passed at the time. `claimed` names the file that records
     a pass of each exercise, and `misplaced` the notebook that has its function in
-    another cell. `unread` has sentences on the files that weren't used.
+    another cell. `unread` has sentences on the files that weren't used, and
+    `unopened` names those that may be work, such as a script.
     """
 
     answers: dict[Answer, str] = field(default_factory=dict)
@@ -29,6 +37,7 @@ class Submission:
     misplaced: dict[str, str] = field(default_factory=dict)
     unreadable: dict[str, UnreadableError] = field(default_factory=dict)
     unread: list[str] = field(default_factory=list)
+    unopened: list[str] = field(default_factory=list)
 
 
 def read_submission(student: Student, exercises: Exercises) -> Submission:
@@ -37,6 +46,10 @@ def read_submission(student: Student, exercises: Exercises) -> Submission:
     unpacked = {n: e for n, e in student.unreadable.items() if not is_json(n)}
     submission = Submission(unreadable=unpacked)
     submission.unread = unread_notes(student, other_json(student, files, problems))
+    submission.unopened = [
+        *student.unopened,
+        *filter(MAYBE_WORK.search, student.ignored),
+    ]
     for file in student.notebooks:
         try:
             cells = _cells(file.path)
@@ -59,10 +72,14 @@ def _read_cells(
     for cell_id, source, is_code in reversed(cells):
         if answer := exercises.recognize(cell_id, source, is_code):
             submission.answers.setdefault(answer, file)
-            found.append(answer.exercise)
+            found.append(answer)
         elif is_code:
             other_code.append(source)
-    for name in exercises.defined_outside(PurePosixPath(file).name, found, other_code):
+    # An exact copy of an answer is judged with it.
+    judged = {answer.code.strip() for answer in found}
+    others = [source for source in other_code if source.strip() not in judged]
+    names = [answer.exercise for answer in found]
+    for name in exercises.defined_outside(PurePosixPath(file).name, names, others):
         submission.misplaced.setdefault(name, file)
 
 

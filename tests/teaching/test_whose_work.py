@@ -139,7 +139,8 @@ def test_every_file_that_is_not_used_is_named(rows, capsys):
     found = rows(under("fall/hw", files) | {"fall/list.xlsx": b""})
 
     for number, name in enumerate(unused):
-        assert found[f"s{number}"]["status"] == "missing"
+        is_work = name in ("answer.py", "printout.pdf", "work.rar", ".answer.ipynb")
+        assert found[f"s{number}"]["status"] == ("unchecked" if is_work else "missing")
         assert name.partition("/")[0] in found[f"s{number}"]["notes"]
     assert found["cut"]["message"].startswith("The notebook is damaged")
     printed = capsys.readouterr().err
@@ -222,7 +223,7 @@ def test_two_exports_differ_only_by_date(rows, first, second, is_doubted):
     assert ("one student's work" in ann["notes"]) == is_doubted
 
 
-def test_an_answer_in_another_cell_gets_a_note(rows):
+def test_an_answer_in_another_cell_gets_a_note_and_no_score(rows):
     noted = {
         f"below/{CHAPTER}": notebook(STARTER, TASK.solution),
         f"split/{CHAPTER}": notebook(MAGIC, TASK.solution),
@@ -244,8 +245,34 @@ def test_an_answer_in_another_cell_gets_a_note(rows):
         path.partition("/")[0] for path in noted
     }
     for student, _, file in (path.partition("/") for path in noted):
-        assert found[student]["score"] == "0"
+        assert found[student]["score"] == ""
         assert file in found[student]["notes"]
+
+
+def test_a_wrong_answer_scores_0_only_if_no_version_went_unjudged(rows):
+    wrong = notebook(WRONG)
+    drafts = (f"{WRONG}\ndraft = {number}" for number in range(5))
+    unjudged = {
+        f"many/{CHAPTER}": notebook(RIGHT, *drafts),
+        f"long/{CHAPTER}": notebook(RIGHT + "#" * 100_000, WRONG),
+        f"cut/{CHAPTER}": wrong,
+        "cut/race-conditions-Copy1.ipynb": notebook(RIGHT)[:50],
+    }
+    judged = {
+        f"copied/{CHAPTER}": notebook(WRONG, WRONG.removeprefix(MAGIC)),
+        f"elsewhere/{CHAPTER}": wrong,
+        "elsewhere/quorums.ipynb": b"",
+        "elsewhere/helper.py": b"",
+        "absent/quorums.pdf": b"",
+        "absent/._hw.ipynb": b"",
+    }
+
+    scores = {name: row["score"] for name, row in rows(unjudged | judged).items()}
+
+    assert scores == {
+        path.partition("/")[0]: "0" if path in judged else ""
+        for path in unjudged | judged
+    }
 
 
 def test_an_exercise_whose_cell_everybody_deleted_has_a_row(tmp_path):
@@ -253,7 +280,7 @@ def test_an_exercise_whose_cell_everybody_deleted_has_a_row(tmp_path):
 
     (row,) = grade(tmp_path)
 
-    assert (row["exercise"], row["status"]) == (TASK.name, "missing")
+    assert (row["exercise"], row["status"]) == (TASK.name, "unchecked")
     assert CHAPTER in row["notes"]
 
 
