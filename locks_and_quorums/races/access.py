@@ -1,17 +1,21 @@
 """What code can reach outside its process, and the names that permit each thing."""
 
+import _socket
 import os
 import re
 import shlex
+from collections import defaultdict
 from collections.abc import Iterable, Sequence
 from contextlib import suppress
+from functools import cache
 from pathlib import Path
 from typing import Any, NamedTuple
 from urllib.parse import unquote, urlsplit
 
-from .ports import LOOPBACK
+from .ports import LOOPBACK, OWN_SOCKETS, is_throwaway
 
 PYTHON = re.compile(r"python[\d.]*")
+POSTGRES_SOCKET = re.compile(r"(.*)/\.s\.PGSQL\.(\d+)")
 # Permitting one of these by itself would permit every script.
 INTERPRETERS = ("python", "sh", "bash", "node")
 TO_A_SERVER = (
@@ -27,6 +31,7 @@ TO_A_PROCESS = (
     "Do its work in Python, where it's guarded. A permitted child isn't: one that "
     "reads a `.env` or settings file would change the servers named there."
 )
+LOOKED_UP: defaultdict[str, set[str]] = defaultdict(set)  # an address's host names
 
 
 class Access(NamedTuple):
@@ -36,6 +41,18 @@ class Access(NamedTuple):
     advice: str
     name: str  # the one to suggest
     names: frozenset[str]
+
+
+def access_to(address: Any) -> Access | None:
+    """Describe a connection to a socket's address, unless that is a Race's."""
+    if not address:  # one of a pair of sockets
+        return None
+    if not isinstance(address, tuple):
+        return None if os.fsdecode(address) in OWN_SOCKETS else unix_socket(address)
+    host, port = str(address[0]).removeprefix("::ffff:"), address[1]  # IPv4 in IPv6
+    if is_throwaway(host, port):
+        return None
+    return connection([*sorted(LOOKED_UP.get(host, ())), host], port)
 
 
 def connection(hosts: Sequence[str], port: object) -> Access:
@@ -50,6 +67,8 @@ def unix_socket(path: Any) -> Access:
     """Describe a connection to a socket in the file system."""
     name = os.fsdecode(path).replace("\0", "@")
     names = frozenset([name, os.path.realpath(name)])
+    if found := POSTGRES_SOCKET.fullmatch(name):  # where libpq goes without a host
+        names |= connection([found[1], "localhost"], found[2]).names
     return Access(f"connect to {name}", TO_A_SERVER, name, names)
 
 
@@ -106,6 +125,16 @@ def spellings(permit: object) -> set[str]:
         port = url.port or {"http": 80, "https": 443}.get(url.scheme)
         return {f"{url.hostname}:{port}" if port else url.hostname}
     return {name, os.path.realpath(name)}
+
+
+@cache
+def by_address(permit: str) -> set[str]:
+    """Spell a permitted host by its addresses, which is all that a socket shows."""
+    with suppress(OSError, ValueError):
+        if found := re.fullmatch(r"([\w.-]+)(:\d+)?", permit):
+            entries = _socket.getaddrinfo(found[1], None)
+            return {f"{entry[-1][0]}{found[2] or ''}" for entry in entries}
+    return set()
 
 
 def _beginnings(words: list[str]) -> Iterable[str]:

@@ -10,9 +10,11 @@ from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager
 from typing import NoReturn
 
-from .access import Access, spellings
-from .already_open import open_elsewhere
+from .access import Access, by_address, spellings
+from .already_open import open_elsewhere, still_in_use
 from .interception import intercepting
+from .lookout import looking_out
+from .native_sockets import NativeSockets, open_connections
 from .places import Stack, place_in
 from .ports import is_starting_a_server
 
@@ -20,6 +22,11 @@ REFUSED = "Race refused an attempt to {action}{place}, so nothing was sent. {adv
 STILL_OPEN = (
     "Your code could {action} through a connection that is already open, so Race ran "
     "nothing. Close it first. "
+)
+COMPILED = (
+    "A client that isn't written in Python has connected to {name}, so Race stopped "
+    "the check. It can't refuse such a connection beforehand, so a request may have "
+    "been sent. {advice} "
 )
 PERMIT = "If it's safe on every run, call `race.permit({!r})` first."
 IN_PYTEST = "If it's safe on every run, add `--race-permit={}` to pytest's command."
@@ -41,6 +48,7 @@ class Guard:
         self.refusals: list[str] = []
         self.is_outside_a_test = self.saw_sqlite_in_memory = False
         self._permits: set[str] = set()
+        self._sockets, self._sighting = NativeSockets(), ""
 
     def permit(self, *names: object) -> None:
         """Let guarded code reach these addresses, files and commands."""
@@ -63,11 +71,32 @@ class Guard:
             _raised.append(self)
             cleanup.callback(_raised.remove, self)
             if is_first:
-                for found in filter(_is_forbidden, open_elsewhere()):
-                    problem = STILL_OPEN.format(action=found.action)
-                    self.refusals.append(problem + _how_to_permit(found))
+                self._refuse_to_run_beside(open_elsewhere())
                 cleanup.enter_context(intercepting(_judge, _note_sqlite_in_memory))
             yield
+
+    @contextmanager
+    def checking(self) -> Iterator[None]:
+        """Guard a check, in which compiled code's connections count too."""
+        was_raised = bool(_raised)
+        with self.raised():
+            if was_raised:  # but a fixture's client may have connected since
+                self._refuse_to_run_beside(still_in_use(open_connections))
+            self._sockets, self._sighting = NativeSockets(), ""
+            with looking_out(self.look):
+                yield
+
+    def look(self) -> str:
+        """Return why a check has to stop, if compiled code has connected in it."""
+        for found in filter(_is_forbidden_natively, self._sockets.connections()):
+            problem = COMPILED.format(**found._asdict()) + _how_to_permit(found)
+            self._sighting = self._sighting or problem
+        return self._sighting
+
+    def _refuse_to_run_beside(self, connections: list[Access]) -> None:
+        for found in filter(_is_forbidden_natively, connections):
+            problem = STILL_OPEN.format(action=found.action)
+            self.refusals.append(problem + _how_to_permit(found))
 
 
 def refuse(message: str) -> NoReturn:
@@ -89,6 +118,12 @@ def _judge(tried: Access) -> None:
 
 def _is_forbidden(tried: Access) -> bool:
     return all(tried.names.isdisjoint(guard._permits) for guard in _raised)
+
+
+def _is_forbidden_natively(found: Access) -> bool:
+    return _is_forbidden(found) and not any(
+        found.names & by_address(name) for guard in _raised for name in guard._permits
+    )
 
 
 def _comes_from_a_tool(stack: Stack) -> bool:

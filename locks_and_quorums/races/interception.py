@@ -4,11 +4,9 @@ Python's audit events cover what the standard library opens. The patches cover s
 that are open already, and the libraries that go around it.
 """
 
-import os
 import socket
 import ssl
 import sys
-from collections import defaultdict
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack, contextmanager
 from functools import cache
@@ -20,16 +18,16 @@ from weakref import WeakSet
 import psycopg
 
 from . import access
-from .access import Access
-from .already_open import is_inbound, libpq_access
+from .access import LOOKED_UP, Access, access_to
+from .libpq import destinations
 from .live_objects import optional
-from .ports import LOOPBACK, OWN_PORTS, OWN_SOCKETS, is_throwaway
+from .native_sockets import is_inbound, note_connect
+from .ports import LOOPBACK
 
 Report = Callable[[Access], None]
 Check = Callable[..., None]
 DEFAULT_PORTS = {"mysql": 3306, "mariadb": 3306, "mssql": 1433, "oracle": 1521}
 _reports: list[Report] = []
-_looked_up: defaultdict[str, set[str]] = defaultdict(set)  # an address's host names
 _inbound: WeakSet[socket.socket] = WeakSet()
 
 
@@ -53,18 +51,6 @@ def _report(tried: Access | None) -> None:
         _reports[-1](tried)
 
 
-def _access_to(address: Any) -> Access | None:
-    if not address:  # one of a pair of sockets
-        return None
-    if not isinstance(address, tuple):
-        is_own = os.fsdecode(address) in OWN_SOCKETS
-        return None if is_own else access.unix_socket(address)
-    host, port = str(address[0]), address[1]
-    if is_throwaway(host, port):
-        return None
-    return access.connection([*sorted(_looked_up.get(host, ())), host], port)
-
-
 def _access_through(open_socket: socket.socket) -> Access | None:
     if open_socket in _inbound:
         return None
@@ -72,18 +58,23 @@ def _access_through(open_socket: socket.socket) -> Access | None:
         here, there = open_socket.getsockname(), open_socket.getpeername()
     except OSError:  # sending will fail too
         return None
-    tried = _access_to(there)
+    tried = access_to(there)
     is_tcp = isinstance(here, tuple) and open_socket.type == socket.SOCK_STREAM
-    if tried and is_tcp and (str(here[1]) in OWN_PORTS or is_inbound(here[1])):
+    if tried and is_tcp and is_inbound(here[1]):
         _inbound.add(open_socket)
         return None
     return tried
 
 
+def _on_connect(own: socket.socket, address: Any) -> Access | None:
+    note_connect(own, address)
+    return access_to(address)
+
+
 EVENTS: dict[str, Callable[..., Access | None]] = {
-    "socket.connect": lambda _, address: _access_to(address),
-    "socket.sendto": lambda _, address: _access_to(address),
-    "socket.sendmsg": lambda own, to: _access_to(to) if to else _access_through(own),
+    "socket.connect": _on_connect,
+    "socket.sendto": lambda _, address: access_to(address),
+    "socket.sendmsg": lambda own, to: access_to(to) if to else _access_through(own),
     "sqlite3.connect": access.database_file,
     "subprocess.Popen": lambda _, command, *rest: access.process(command),
     "os.system": lambda command: access.process(["/bin/sh", "-c", command]),
@@ -125,12 +116,29 @@ def _after(patches: ExitStack, owner: Any, name: str, check: Check) -> None:
     patches.enter_context(patch.object(owner, name, checked))
 
 
+def _if_unknown(patches: ExitStack, owner: Any, name: str, check: Check) -> None:
+    """Report a host that can't be found, since no audit event follows then."""
+    original = getattr(owner, name)
+
+    def checked(*arguments: Any, **options: Any) -> Any:
+        try:
+            return original(*arguments, **options)
+        except socket.gaierror:
+            check(*arguments, **options)
+            raise
+
+    patches.enter_context(patch.object(owner, name, checked))
+
+
 def _watch_sockets(patches: ExitStack) -> None:
     for name in "send", "sendall":
         _before(patches, socket.socket, name, _on_send)
     for name in "send", "write":
         _before(patches, ssl.SSLSocket, name, _on_send)
     _after(patches, socket, "getaddrinfo", _on_lookup)
+    _if_unknown(patches, socket, "getaddrinfo", _on_unknown_host)
+    for name in "connect", "connect_ex":
+        _if_unknown(patches, socket.socket, name, lambda _, to: _report(access_to(to)))
     if uvloop := optional("uvloop"):
         for name in "create_connection", "create_unix_connection":
             _before(patches, uvloop.Loop, name, _on_uvloop)
@@ -144,33 +152,30 @@ def _on_lookup(found: list[Any], host: Any = None, *_: Any, **__: Any) -> None:
     for entry in found:
         address = entry[-1][0]
         if isinstance(host, str) and host != address and address not in LOOPBACK:
-            _looked_up[address].add(host)
+            LOOKED_UP[address].add(host)
+
+
+def _on_unknown_host(host: Any, port: Any, *_: Any, **__: Any) -> None:
+    if host and port:  # without a port, code only asks about a name
+        _report(access_to((host, port)))
 
 
 def _on_uvloop(
     loop: Any, protocol_factory: Any, host: Any = None, port: Any = None, **named: Any
 ) -> None:
-    _report(_access_to(named.get("path", host) if port is None else (host, port)))
+    _report(access_to(named.get("path", host) if port is None else (host, port)))
 
 
 def _watch_libpq(patches: ExitStack) -> None:
-    """It has logged in by now, but has sent no statement."""
+    def check(conninfo: str = "", **options: Any) -> None:
+        for tried in destinations(conninfo, **options):
+            _report(tried)
 
-    def check(connection: Any, close: Callable[[], None]) -> None:
-        try:
-            _report(libpq_access(connection))
-        except BaseException:
-            close()
-            raise
-
-    def on_psycopg(_: None, connection: Any, *rest: Any, **options: Any) -> None:
-        check(connection, connection.pgconn.finish)
-
-    _after(patches, psycopg.BaseConnection, "__init__", on_psycopg)
+    # `psycopg.connect` is bound on import, but every way to connect starts with this.
+    for kind in psycopg.Connection, psycopg.AsyncConnection:
+        _before(patches, kind, "_get_connection_params", check)
     if psycopg2 := optional("psycopg2"):
-        _after(
-            patches, psycopg2, "_connect", lambda new, *_, **__: check(new, new.close)
-        )
+        _before(patches, psycopg2, "_connect", lambda dsn, **_: check(dsn))
 
 
 def _watch_orms(patches: ExitStack, in_memory: Callable[[], None]) -> None:

@@ -2,6 +2,9 @@
 
 import asyncio
 import gc
+import os
+import stat
+from collections.abc import Iterator
 from importlib import import_module
 from typing import Any
 
@@ -12,6 +15,17 @@ def instances_of(*classes: Any) -> list[Any]:
     objects = gc.get_objects()
     kinds = {kind for kind in set(map(type, objects)) if issubclass(kind, classes)}
     return [each for each in objects if type(each) in kinds]
+
+
+def descriptors(kind: int) -> Iterator[tuple[int, int]]:
+    """Yield the open files of a kind, such as sockets, each with its inode."""
+    for number in map(int, os.listdir("/dev/fd")):
+        try:
+            status = os.fstat(number)
+        except OSError:  # it has been closed since
+            continue
+        if stat.S_IFMT(status.st_mode) == kind:
+            yield number, status.st_ino
 
 
 def optional(module: str) -> Any:

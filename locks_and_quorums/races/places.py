@@ -4,11 +4,11 @@ import sysconfig
 from importlib.machinery import EXTENSION_SUFFIXES
 from itertools import takewhile
 from pathlib import Path
-from types import FrameType
+from types import FrameType, FunctionType
 
-OWN = str(Path(__file__).parent)
+OWN, STANDARD = str(Path(__file__).parent), sysconfig.get_path("stdlib")
 # A name in angle brackets is generated code, unless it was typed at a prompt.
-NOT_THE_READERS = sysconfig.get_path("stdlib"), OWN, "<"
+NOT_THE_READERS = STANDARD, OWN, "<"
 PROMPTS = "<stdin", "<python-input", "<ipython-input"
 COMPILED = tuple(EXTENSION_SUFFIXES)
 # Drivers and ORMs only pass a request on, so their lines explain nothing.
@@ -24,6 +24,12 @@ def readers_frame(stack: Stack) -> FrameType | None:
     """Return the innermost frame of the reader's code."""
     own = (f for f, _ in stack if _readers_name(f, Path(f.f_code.co_filename)))
     return next(own, None)
+
+
+def is_the_readers(function: FunctionType) -> bool:
+    """Return whether a function is in the reader's own code."""
+    path = function.__code__.co_filename
+    return not (path.startswith(STANDARD) or _installed_name(Path(path)))
 
 
 def is_in_a_driver(stack: Stack) -> bool:

@@ -4,7 +4,7 @@ from collections.abc import Callable
 from typing import Any, NamedTuple
 
 from .redis_link import shown, text_of
-from .steps import short
+from .steps import short, where_it_differs
 
 MAX_PARTS = 6  # that are named
 
@@ -37,9 +37,9 @@ def difference(before: Value | None, now: Value) -> str:
     >>> difference(queued, Value("hash", {b"status": b"failed", b"id": b"1"}))
     "holds a hash in which `status` went from 'queued' to 'failed' and `ttl` is gone"
     """
-    if now.kind in ("string", "list"):
-        return f"holds {short(shown(now.parts[b'']), 80)}"
     old = before.parts if before and before.kind == now.kind else {}
+    if now.kind in ("string", "list"):
+        return f"holds {_shown(now.parts[b''], old.get(b''), 80)}"
     names = [name for name, _ in old.items() ^ now.parts.items()]
     # What was overwritten says more than what was added.
     names = sorted(set(names), key=lambda n: (n not in old, n not in now.parts, n))
@@ -54,10 +54,17 @@ def difference(before: Value | None, now: Value) -> str:
 def _change(name: bytes, old: dict[bytes, Any], new: dict[bytes, Any]) -> str:
     if name not in new:
         return f"{_named(name)} is gone"
-    value = short(shown(new[name]), 40)
+    value = _shown(new[name], old.get(name), 40)
     if name in old:
-        return f"{_named(name)} went from {short(shown(old[name]), 40)} to {value}"
+        return f"{_named(name)} went from {_shown(old[name], new[name], 40)} to {value}"
     return f"{_named(name)} was added" + f" with {value}" * (new[name] is not None)
+
+
+def _shown(value: Any, other: Any, length: int) -> str:
+    text = shown(value)
+    if len(text) > length:
+        text = where_it_differs(text, shown(other))
+    return short(text, length)
 
 
 def _named(name: bytes) -> str:

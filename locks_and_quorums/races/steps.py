@@ -3,10 +3,12 @@
 from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass, field
+from itertools import zip_longest
 
 POSTGRES, REDIS = "PostgreSQL", "Redis"
 FAULTS = ("crash", "lost_reply", "expiry")
 START = "start"  # the kind of choice that runs a caller up to its first request
+CONTEXT = 15  # characters that are shown before a difference
 
 
 class Inconclusive(Exception):
@@ -85,6 +87,17 @@ class Choice:
     def __str__(self) -> str:
         suffix = START if self.kind == START else self.fault
         return f"{self.caller}:{suffix}" if suffix else self.caller
+
+
+def where_it_differs(text: str, other: str) -> str:
+    """Leave out most of a long start that a text shares with another.
+
+    >>> where_it_differs("0" * 50 + "1", "0" * 50 + "2")
+    '…0000000000000001'
+    """
+    pairs = enumerate(zip_longest(text, other))
+    shared = next((at for at, (one, two) in pairs if one != two), 0)
+    return f"…{text[shared - CONTEXT :]}" if shared > 2 * CONTEXT else text
 
 
 def short(text: str, length: int) -> str:

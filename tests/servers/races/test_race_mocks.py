@@ -1,0 +1,145 @@
+"""What a mock or a fake recorded in one order never decides another."""
+
+from collections import UserList
+from functools import partial
+from unittest.mock import AsyncMock, MagicMock, Mock, call, create_autospec
+
+import pytest
+from django.core import mail
+from racing import assert_fails, assert_inconclusive, assert_passes, both
+
+
+def last_one_sends(cache, send, atomic):
+    """Unless it's atomic, both callers can miss that they are the last."""
+
+    def pack():
+        before = int(cache.get("packed") or 0)
+        after = cache.incr("packed")
+        if (after if atomic else before + 1) == 2:
+            return send("shipped")
+        return None
+
+    return both(pack)
+
+
+def a_method():
+    mailer = Mock()
+    return mailer.send, lambda: mailer.method_calls == [call.send("shipped")]
+
+
+def a_chain():
+    client = MagicMock()
+    return (
+        lambda text: client().messages.create(text),
+        lambda: client.return_value.messages.create.call_count == 1,
+    )
+
+
+def an_autospec():
+    send = create_autospec(lambda text: None, side_effect=["sent"])
+    return send, lambda: send.called and send.call_args_list == [call("shipped")]
+
+
+def a_coroutine():
+    send = AsyncMock(side_effect=["sent"])
+    return send, lambda: send.await_count == 1 and send.await_args == call("shipped")
+
+
+@pytest.mark.parametrize("make", [a_method, a_chain, an_autospec, a_coroutine])
+def test_a_mock_is_restored(race, cache, make):
+    send, was_sent = make()
+
+    assert_passes(race.check(last_one_sends(cache, send, True), lambda _: was_sent()))
+    assert not was_sent()
+    assert_fails(race.check(last_one_sends(cache, send, False), lambda _: was_sent()))
+
+
+def test_a_mock_keeps_the_calls_from_before_the_check(race, cache):
+    send = Mock()
+    send("welcome")
+    calls = send.call_args_list
+    callers = last_one_sends(cache, send, True)
+
+    assert_passes(race.check(callers, lambda _: calls[1:] == [call("shipped")]))
+    send.assert_called_once_with("welcome")
+
+
+@pytest.mark.parametrize("earlier", [None, [], ["welcome"]])
+def test_djangos_outbox_is_restored(race, cache, monkeypatch, earlier):
+    monkeypatch.setattr(mail, "outbox", list(earlier or []), raising=False)
+    if earlier is None:
+        del mail.outbox
+
+    def send(text):
+        vars(mail).setdefault("outbox", []).append(text)  # as its backend does
+
+    def was_sent(_):
+        return getattr(mail, "outbox", [])[len(earlier or []) :] == ["shipped"]
+
+    assert_passes(race.check(last_one_sends(cache, send, True), was_sent))
+    assert_fails(race.check(last_one_sends(cache, send, False), was_sent))
+    assert mail.outbox == (earlier or [])
+
+
+class Mailer:
+    def __init__(self):
+        self.count = 0
+
+    def send(self, text):
+        self.count += 1
+
+    def has_sent(self, _=None):
+        return self.count > 0
+
+
+def a_list():
+    sent = []
+    return sent.append, lambda _: "shipped" in sent, sent.clear, "`sent`"
+
+
+def a_flag():
+    state = {"told": False}
+
+    def was_told():
+        return state["told"]
+
+    reset = partial(state.update, told=False)
+    return lambda _: state.update(told=True), lambda _: was_told(), reset, "['told']"
+
+
+def an_object():
+    fake = Mailer()
+    return fake.send, lambda _: fake.has_sent(), fake.__init__, "`fake.count`"
+
+
+def a_bound_method():
+    fake = Mailer()
+    return fake.send, fake.has_sent, fake.__init__, ".count`"
+
+
+def a_librarys_record():
+    calls = UserList()  # which has its list in an attribute, as `responses.calls` does
+    return calls.append, lambda _: len(calls) > 0, calls.clear, "`calls.data`"
+
+
+@pytest.mark.parametrize(
+    "make", [a_list, a_flag, an_object, a_bound_method, a_librarys_record]
+)
+def test_a_fake_has_to_be_reset(race, cache, make):
+    send, was_sent, reset, name = make()
+    broken, fixed = (last_one_sends(cache, send, atomic) for atomic in (False, True))
+
+    assert_inconclusive(race.check(broken, was_sent), name, "`setup`")
+    assert_fails(race.check(broken, was_sent, setup=reset))
+    assert_passes(race.check(fixed, was_sent, setup=reset))
+
+
+def test_notes_that_decide_nothing_need_no_reset(race, cache):
+    log, outcomes = [], []
+
+    def note(replies):
+        outcomes.append(replies)
+        return True
+
+    assert_passes(race.check(last_one_sends(cache, log.append, True), note))
+    assert len(log) == len(outcomes) > 2
