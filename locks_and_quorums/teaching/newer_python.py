@@ -67,7 +67,7 @@ def _remove_new_syntax(lines: list[str], error: SyntaxError) -> bool:
 
 
 def _is_global(lines: list[str], row: int) -> bool:
-    """Return whether a line is outside a function, class or `try`, as `lazy` must be."""
+    """Return whether `lazy` is allowed here, outside a function, class or `try`."""
     starts = [line for line in lines[: row + 1] if line[:1].isalpha()]
     return not (starts and re.match(r"(async|def|class|try|except)\b", starts[-1]))
 

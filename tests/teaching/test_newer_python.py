@@ -66,4 +66,4 @@ def test_it_has_no_score_unless_it_can_run(tmp_path):
     rows = grade(tmp_path)
 
     assert [row["score"] for row in rows] == ["" if IS_OLDER else "1"] * 3 + ["0"] * 3
-    assert all(("3.15" in row["message"]) == (not row["score"]) for row in rows)
+    assert all("needs Python 3.15" in r["message"] for r in rows if not r["score"])
