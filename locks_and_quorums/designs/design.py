@@ -61,10 +61,39 @@ def request(handler: Handler, /, *args: Any, **options: Any) -> Request:
 
 
 @dataclass(frozen=True)
-class Design:
-    """Everything that `check` needs. The reference is book/design-your-own.ipynb."""
+class Stores:
+    """A design's stores, and the names by which handlers ask for them."""
 
     stores: Mapping[str, Store | Sequence[Store]]
+
+    def named_stores(self) -> dict[str, Store]:
+        """Return every store by name; shards are "name[0]", "name[1]" and so on."""
+        found: dict[str, Store] = {}
+        for name, store in self.stores.items():
+            if isinstance(store, Sequence):
+                found |= {f"{name}[{at}]": shard for at, shard in enumerate(store)}
+            else:
+                found[name] = store
+        return found
+
+    def by_parameter(self, make: Callable[[str, bool], Any]) -> dict[str, Any]:
+        """Return `make(store's name, is replica)` under the names that handlers use."""
+        found = {}
+        for name, store in self.stores.items():
+            shards = store if isinstance(store, Sequence) else [store]
+            for replica in (False, True)[: 1 + all(each.replica for each in shards)]:
+                found[name + "_replica" * replica] = (
+                    [make(f"{name}[{at}]", replica) for at in range(len(shards))]
+                    if shards is store
+                    else make(name, replica)
+                )
+        return found
+
+
+@dataclass(frozen=True)
+class Design(Stores):
+    """Everything that `check` needs. The reference is book/design-your-own.ipynb."""
+
     clients: Mapping[str, Request | Sequence[Request]]
     _: KW_ONLY
     faults: Collection[str] = ("crash", "duplicate")
@@ -116,35 +145,12 @@ class Design:
                 "that refuse every request would pass."
             )
 
-    def named_stores(self) -> dict[str, Store]:
-        """Return every store by name; shards are "name[0]", "name[1]" and so on."""
-        found: dict[str, Store] = {}
-        for name, store in self.stores.items():
-            if isinstance(store, Sequence):
-                found |= {f"{name}[{at}]": shard for at, shard in enumerate(store)}
-            else:
-                found[name] = store
-        return found
-
     def scripts(self) -> dict[str, Sequence[Request]]:
         """Return each client's requests, in order."""
         return {
             name: script if isinstance(script, Sequence) else [script]
             for name, script in self.clients.items()
         }
-
-    def by_parameter(self, make: Callable[[str, bool], Any]) -> dict[str, Any]:
-        """Return `make(store's name, is replica)` under the names that handlers use."""
-        found = {}
-        for name, store in self.stores.items():
-            shards = store if isinstance(store, Sequence) else [store]
-            for replica in (False, True)[: 1 + all(each.replica for each in shards)]:
-                found[name + "_replica" * replica] = (
-                    [make(f"{name}[{at}]", replica) for at in range(len(shards))]
-                    if shards is store
-                    else make(name, replica)
-                )
-        return found
 
     def check(self, limit: int = 1_000_000) -> Result:
         """Try every interleaving and fault, in at most `limit` states."""

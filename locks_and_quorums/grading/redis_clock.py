@@ -23,6 +23,12 @@ def _seconds(op: Op) -> float:
     return args[1] if TIME_PASSES in args else 0
 
 
+def count_down(keys: Commands, seconds: float) -> None:
+    """Shorten every time to live, and delete the keys that have none left."""
+    for name, ttl_ms in [*keys.ttl_ms.items()]:
+        keys.pexpire(name, int(max(0, ttl_ms - 1000 * seconds)))
+
+
 class ClockedRedis(Redis):
     """Counts each time to live down at a `wait`."""
 
@@ -30,9 +36,7 @@ class ClockedRedis(Redis):
         """Advance the clock, or run a command."""
         if not (seconds := _seconds(op)):
             return super().apply(state, connection, op)
-        keys = Commands(*thaw(state.log[-1]))
-        for name, ttl_ms in [*keys.ttl_ms.items()]:
-            keys.pexpire(name, int(max(0, ttl_ms - 1000 * seconds)))
+        count_down(keys := self._keys(state), seconds)
         return [Outcome(self._written(state, keys), freeze(0))]
 
     def describe(self, op: Op) -> str:

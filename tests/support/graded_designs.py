@@ -3,6 +3,7 @@
 import pytest
 
 from locks_and_quorums.designs import Design, Result
+from locks_and_quorums.grading import designs
 from locks_and_quorums.grading.task import judge, open_task
 
 
@@ -16,5 +17,6 @@ def scenarios_of(name, source=None):
 
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(Design, "check", collect)
+        patch.setattr(designs, "_refusal_in", lambda traffic: None)
         judge(name, source or open_task(name).solution)
     return found

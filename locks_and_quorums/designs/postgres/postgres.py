@@ -35,6 +35,7 @@ class Postgres(Store):
     """Starts with what `schema`'s CREATE and INSERT statements make."""
 
     client = PostgresClient
+    is_searched = True  # or else a call needs only one of its outcomes
 
     def __init__(
         self,
@@ -52,6 +53,7 @@ class Postgres(Store):
         self.schema, self.replica = schema, replica
         self.round_trip_ms, self.replica_ms = round_trip_ms, replica_ms
         self._tables: dict[str, Table] = {}
+        self._parsed: dict[str, Statement] = {}
         self._prepared: dict[Op, tuple[Statement, ...]] = {}
         self._deadlines: Deadlines | None = None  # until a statement reads the clock
         self._brief_locks = False  # until a statement would skip one or fail on it
@@ -100,11 +102,7 @@ class Postgres(Store):
 
     def _statements(self, op: Op, text: str) -> tuple[Statement, ...]:
         _, *args = thaw(op.args)
-        parser = Parser(text, self._tables)
-        statement = parser.statement()
-        if parser.peek():
-            advice = "Send each in a call of its own."
-            raise Rejected(not_modeled("a call with several statements", advice))
+        statement = self._parse(text)
         self._validate_target(statement, op.replica)
         if op.method == "executemany" and (
             statement.only_reads or statement.verb in CONTROL
@@ -113,6 +111,16 @@ class Postgres(Store):
             raise Rejected(not_modeled(construct, "Use `execute` or `fetch`."))
         lists = args[0] if op.method == "executemany" else [args]
         return tuple(bind(statement, tuple(each)) for each in lists)
+
+    def _parse(self, text: str) -> Statement:
+        if text not in self._parsed:
+            parser = Parser(text, self._tables)
+            statement = parser.statement()
+            if parser.peek():
+                advice = "Send each in a call of its own."
+                raise Rejected(not_modeled("a call with several statements", advice))
+            self._parsed[text] = statement
+        return self._parsed[text]
 
     def _validate_target(self, statement: Statement, replica: bool) -> None:
         if replica and statement.advisory:
@@ -147,7 +155,7 @@ class Postgres(Store):
             for statement in statements:
                 self._validate_lock_order(state, connection, statement)
         call = Call(connection, op, statements, self._brief_locks, self._ticks)
-        return call.outcomes(state)
+        return call.outcomes(state) if self.is_searched else [call.one_outcome(state)]
 
     def _validate_lock_order(
         self, state: State, connection: int, statement: Statement

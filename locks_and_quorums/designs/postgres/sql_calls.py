@@ -55,6 +55,13 @@ class Call:
         ordered = sorted(found, key=lambda step: step[1] == RUNNING)
         return [Outcome(*step, assumes=self._assumes) for step in ordered]
 
+    def one_outcome(self, state: State) -> Outcome:
+        """Go on without a pause, and try only one order of the rows."""
+        result: Any = RUNNING
+        while result == RUNNING:
+            state, result = next(self._steps(state))
+        return Outcome(state, result)
+
     def _steps(self, state: State) -> Iterator[tuple[State, Any]]:
         server = Server(state)
         try:

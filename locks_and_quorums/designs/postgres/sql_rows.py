@@ -92,9 +92,24 @@ class Execution:
     def _visible(self, key: Key) -> Any:
         return self.rows[key].seen_by(self.connection) if key in self.rows else None
 
+    def _look_up(self, entry: dict[str, Any]) -> list[Key]:
+        """Find the rows that have these values in some version, as an index does."""
+        rows = [each for each in self.rows.items() if each[0][0] == self.table.name]
+        # The later columns of a key usually rule out more rows.
+        for at, name in reversed([*enumerate(self.table.types)]):
+            if name in entry:
+                value = entry[name]
+                rows = [
+                    (key, row)
+                    for key, row in rows
+                    if (row.committed and row.committed[at] == value)
+                    or (row.written and row.written[at] == value)
+                ]
+        return [key for key, _ in rows]
+
     def snapshot(self) -> list[tuple[Item, ...]]:
         """Return the rows that match now, in groups that ORDER BY can't tell apart."""
-        keys = [key for key in self.rows if key[0] == self.table.name]
+        keys = self._look_up({name: e[1] for name, e in self.statement.pinned.items()})
         items = [Item(key, self._visible(key)) for key in keys]
         items = [item for item in items if self._matches(item.values)]
         order, ranks = self.statement.order, {}
@@ -262,9 +277,10 @@ class Execution:
         """Find a row with the same unique key, waiting for one that isn't settled."""
         if (entry := self._entry(values, unique)) is None:
             return None
-        for key, row in self.rows.items():
-            if key == own or key[0] != self.table.name:
+        for key in self._look_up(dict(zip(unique.columns, entry, strict=True))):
+            if key == own:
                 continue
+            row = self.rows[key]
             holder = self._holder(key) if row.dirty else None
             versions = row.committed, row.written
             if holder is not None and any(

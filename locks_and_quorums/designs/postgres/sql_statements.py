@@ -77,19 +77,23 @@ class Statement:
         return any(contains(each, CLOCKS, outside=COMPARISONS) for each in values)
 
     @cached_property
-    def names_one_row(self) -> bool:
-        """Say whether WHERE gives a constant for every column of a unique key."""
+    def pinned(self) -> dict[str, Expression]:
+        """Return the constant that WHERE gives for each column that has one."""
         terms = [self.where]
         for term in terms:
             terms += term[1:] if term[0] == "and" else ()
-        pinned = {
-            column[2]
+        return {
+            column[2]: other
             for sign, *sides in terms
             if sign == "="
             for column, other in (sides, sides[::-1])
             if column[0] == "column" and other[0] in ("value", "parameter")
         }
-        keys = self.table.keys
+
+    @property
+    def names_one_row(self) -> bool:
+        """Say whether WHERE gives a constant for every column of a unique key."""
+        pinned, keys = set(self.pinned), self.table.keys
         return any(key.where == TRUE and pinned.issuperset(key.columns) for key in keys)
 
 

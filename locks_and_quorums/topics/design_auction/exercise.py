@@ -10,14 +10,18 @@ from locks_and_quorums.grading.designs import (
 from locks_and_quorums.grading.task import Judged, Task
 
 from .design import BYSTANDERS, scenarios
+from .traffic import keyed_traffic
 
 NAME = "bid-and-close"
 
 
 def grade(answer: Answer) -> Judged:
     """Check the two handlers together."""
-    designs = scenarios(handler(answer), handler(answer, "close"))
-    return judge_design(*with_bystanders(designs, BYSTANDERS))
+    handlers = handler(answer), handler(answer, "close")
+    designs = scenarios(*handlers)
+    return judge_design(
+        *with_bystanders(designs, BYSTANDERS), traffic=lambda: keyed_traffic(*handlers)
+    )
 
 
 STARTER = """

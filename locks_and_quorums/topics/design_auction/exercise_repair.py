@@ -11,6 +11,7 @@ from locks_and_quorums.grading.designs import (
 from locks_and_quorums.grading.task import Judged, Task
 
 from .repair_scenarios import BYSTANDERS, scenarios
+from .traffic import repair_traffic
 
 NAME = "repair-a-bid"
 KEY_POINT = (
@@ -21,8 +22,11 @@ KEY_POINT = (
 
 def grade(answer: Answer) -> Judged:
     """Check the two handlers together."""
-    designs = scenarios(handler(answer), handler(answer, "close"))
-    judged = judge_design(*with_bystanders(designs, BYSTANDERS))
+    handlers = handler(answer), handler(answer, "close")
+    designs = scenarios(*handlers)
+    judged = judge_design(
+        *with_bystanders(designs, BYSTANDERS), traffic=lambda: repair_traffic(*handlers)
+    )
     return with_key_point(judged, KEY_POINT)
 
 

@@ -10,14 +10,19 @@ from locks_and_quorums.grading.designs import (
 from locks_and_quorums.grading.task import Judged, Task
 
 from .design import MARKER_BYSTANDERS, read_markers
+from .traffic import marker_traffic
 
 NAME = "merge-read-markers"
 
 
 def grade(answer: Answer) -> Judged:
     """Check the write together with the read, so that any layout of keys will do."""
-    designs = read_markers(handler(answer), handler(answer, "last_read"))
-    return judge_design(*with_bystanders(designs, MARKER_BYSTANDERS))
+    handlers = handler(answer), handler(answer, "last_read")
+    designs = read_markers(*handlers)
+    return judge_design(
+        *with_bystanders(designs, MARKER_BYSTANDERS),
+        traffic=lambda: marker_traffic(*handlers),
+    )
 
 
 STARTER = """

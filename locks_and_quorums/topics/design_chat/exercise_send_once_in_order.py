@@ -10,6 +10,7 @@ from locks_and_quorums.grading.designs import (
 from locks_and_quorums.grading.task import Judged, Task
 
 from .sending import BYSTANDERS, scenarios
+from .traffic import send_traffic
 
 NAME = "send-once-in-order"
 
@@ -17,7 +18,10 @@ NAME = "send-once-in-order"
 def grade(answer: Answer) -> Judged:
     """Check `send` against the phones' way of syncing, and their choice of keys."""
     designs = scenarios(handler(answer))
-    return judge_design(*with_bystanders(designs, BYSTANDERS))
+    return judge_design(
+        *with_bystanders(designs, BYSTANDERS),
+        traffic=lambda: send_traffic(handler(answer)),
+    )
 
 
 STARTER = """

@@ -11,6 +11,7 @@ from locks_and_quorums.grading.task import Judged, Task
 
 from .database import BYSTANDERS
 from .design import Scheduler
+from .traffic import backlog_traffic
 
 NAME = "claim-a-run"
 STARTER = """
@@ -59,7 +60,10 @@ def grade(answer: Answer) -> Judged:
     """Check both handlers together, through races, pauses and crashes."""
     scheduler = Scheduler(handler(answer), handler(answer, "finish"))
     designs = scheduler.scenarios()
-    return judge_design(*with_bystanders(designs, BYSTANDERS))
+    return judge_design(
+        *with_bystanders(designs, BYSTANDERS),
+        traffic=lambda: backlog_traffic(scheduler),
+    )
 
 
 TASK = Task(

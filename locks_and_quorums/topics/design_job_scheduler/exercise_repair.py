@@ -15,6 +15,7 @@ from locks_and_quorums.grading.task import Judged, Task
 
 from .database import BYSTANDERS
 from .repair_scenarios import scenarios
+from .traffic import lease_traffic
 
 NAME = "repair-a-claim"
 KEY_POINT = (
@@ -38,11 +39,14 @@ def _taking(answer: Answer, name: str, *parameters: str) -> Handler:
 
 def grade(answer: Answer) -> Judged:
     """Check the two handlers together."""
-    designs = scenarios(
+    handlers = (
         _taking(answer, "claim", "db", "run"),
         _taking(answer, "finish", "db", "run", "lease", "result"),
     )
-    judged = judge_design(*with_bystanders(designs, BYSTANDERS))
+    judged = judge_design(
+        *with_bystanders(scenarios(*handlers), BYSTANDERS),
+        traffic=lambda: lease_traffic(*handlers),
+    )
     return with_key_point(judged, KEY_POINT)
 
 

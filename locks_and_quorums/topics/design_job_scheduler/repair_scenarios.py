@@ -13,9 +13,11 @@ from locks_and_quorums.designs.values import thaw
 from .database import Runs, wait
 
 RUN, OTHER_RUN = 7, 8
+FENCED = "a worker can't save a result once another has claimed the run"
 
 
-def _is_lease(reply: object) -> bool:
+def is_lease(reply: object) -> bool:
+    """Say whether `claim` took the run."""
     return reply is not None and reply is not False
 
 
@@ -27,7 +29,7 @@ def _workers(own_claim: Handler, own_finish: Handler) -> tuple[Handler, Handler]
         return session["lease"]
 
     async def finish(db: Any, session: dict[str, Any], run: int, result: str) -> Any:
-        if not _is_lease(session["lease"]):
+        if not is_lease(session["lease"]):
             return None
         return await own_finish(db, run, session["lease"], result)
 
@@ -50,7 +52,7 @@ class Audit:
 
     def _claims(self, w: World) -> dict[str, int]:
         replies = self._replies(w, "claim")
-        return {name: run for name, (run,), reply in replies if _is_lease(reply)}
+        return {name: run for name, (run,), reply in replies if is_lease(reply)}
 
     def _saved(self, w: World) -> dict[int, str]:
         return {r["id"]: r["result"] for r in w.db["runs"] if r["status"] == "done"}
@@ -111,11 +113,7 @@ def scenarios(own_claim: Handler, own_finish: Handler) -> list[Design]:
         **scripts: list[Request],
     ) -> Design:
         audit = Audit(scripts, holders, takeover)
-        fenced = {
-            "a worker can't save a result once another has claimed the run": unless(
-                audit.stale_results
-            )
-        }
+        fenced = {FENCED: unless(audit.stale_results)}
         return Design(
             stores={"db": Runs({RUN: -5, OTHER_RUN: -4}, {RUN: attempts})},
             clients=scripts,

@@ -1,14 +1,19 @@
 """The news feed's stores, and the scenarios in which its handlers are checked."""
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterator
 from dataclasses import replace
 from typing import Any
 
 from locks_and_quorums.designs import Design, Postgres, Queue, Redis, World, request
-from locks_and_quorums.designs.design import Conditions, Request
-from locks_and_quorums.designs.facts import Explained, brief, explained, listed, unless
+from locks_and_quorums.designs.facts import (
+    Explained,
+    brief,
+    explained,
+    got,
+    listed,
+    unless,
+)
 from locks_and_quorums.designs.store import Handler
-from locks_and_quorums.grading.task import Judged
 
 POSTS = """CREATE TABLE posts (
     id int PRIMARY KEY, author text NOT NULL,
@@ -25,13 +30,6 @@ WRITE_MS = 30
 FEED_MS = 4
 KEYS_PER_POST = 2
 FAULTS = "crash", "duplicate", "expiry"
-PAGE = 20
-MANY = range(1, 26)  # more than a page of posts
-IN_TURN = "one at a time."
-LONG_RUN = f"publishes posts 1 to {MANY[-1]}, {IN_TURN}"
-# A search for these faults in a run this long would have too many states.
-RETRIED = [*sorted([*MANY, *MANY]), *MANY[:5]]
-RETRIES = "Each request is retried, and slow attempts at posts 1 to 5 arrive last."
 GONE = "no feed shows a post once `delete` has returned"
 
 CELEBRITIES: dict[str, Any] = {
@@ -57,28 +55,6 @@ def _shows(*wanted: tuple[str, int, list[int]]) -> Explained:
                     yield f"{client}'s feed shows {brief(reply)} instead of {posts}."
 
     return unless(wrong_feeds)
-
-
-def _shows_a_page(*clients: str) -> dict[str, Explained]:
-    """Say that a feed starts with the newest of `MANY`. It may leave out the rest."""
-    newest = sorted(MANY, reverse=True)[:PAGE]
-
-    def wrong_page(w: World) -> Iterator[str]:
-        for client in clients:
-            for reply in w.replies[client]:
-                if not isinstance(reply, list) or reply[:PAGE] != newest:
-                    yield (
-                        f"{client}'s feed shows {brief(reply)}, but it should start "
-                        f"with posts {newest[0]} down to {newest[-1]}."
-                    )
-
-    return {f"a feed starts with its newest {PAGE} posts": unless(wrong_page)}
-
-
-def without_long_run(judged: Judged) -> Judged:
-    """Leave out the steps of a failure that is mostly one `publish` after another."""
-    is_long = IN_TURN in judged.text
-    return replace(judged, figure=None, steps=()) if is_long else judged
 
 
 def _stores_live(*posts: tuple[int, str]) -> dict[str, Explained]:
@@ -208,47 +184,31 @@ def feeds(
         replace(mixed, clients={**mixed.clients, **later}, faults=FAULTS, max_faults=1),
         replace(two_authors, faults=FAULTS, max_faults=1),
         replace(posting, max_faults=2),
-        *_long_feeds(stores, publish, delete, feed),
+        *_overlapping_loads(posting, deleting),
     ]
 
 
-def _long_feeds(
-    stores: dict[str, Any], publish: Handler, delete: Handler, feed: Handler
-) -> list[Design]:
-    """Return more than a page of posts, then with retries, and then all deleted."""
-
-    def run(script: list[Request], wanted: Conditions, setting: str = "") -> Design:
-        return Design(
-            stores,
-            {
-                "Apps": [each.after("jobs") for each in script],
-                "Bob": request(feed, "Bob").after("Apps", "jobs"),
-                "Ann": request(feed, "Ann").after("Bob"),
-            },
-            max_faults=0,
-            eventually=wanted,
-            setting=f"Bob follows Ann, who {LONG_RUN} {setting}".strip(),
+def _overlapping_loads(posting: Design, deleting: Design) -> Iterator[Design]:
+    """Let a first load overlap a write, and so put an old page back in a cache."""
+    app = "Ann's app"
+    for design, reader, posts, waits in (
+        (posting, "Bob", [41], (app, "jobs")),
+        (posting, "Ann", [41], (app,)),
+        (deleting, "Bob", [], (app,)),
+    ):
+        *writes, own = design.scripts()["Ann"]
+        load = request(own.handler, reader)
+        current = (
+            "a feed that's loaded again reflects the posts and deletions in between"
         )
-
-    once = [request(publish, "Ann", post) for post in MANY]
-    page = _shows_a_page("Bob", "Ann")
-    # Cal doesn't follow Ann, so her posts never push his out of his own feed.
-    first = request(publish, "Cal", 1), request(delete, "Cal", 1)
-    deletions = [request(delete, "Ann", post) for post in MANY[:0:-1]]
-    cleared = run(
-        [*first, *once[1:], *deletions],
-        {GONE: _shows(("Bob", 0, []), ("Ann", 0, []), ("Cal", 0, []))},
-    )
-    return [
-        run(once, page),
-        run([request(publish, "Ann", post) for post in RETRIED], page, RETRIES),
-        replace(
-            cleared,
-            clients={**cleared.clients, "Cal": request(feed, "Cal").after("Ann")},
-            setting=f"Cal publishes and deletes post 1. Then Ann publishes posts 2 to "
-            f"{MANY[-1]} and deletes them all, {IN_TURN}",
-        ),
-    ]
+        yield replace(
+            design,
+            clients={app: writes, reader: [load, load.after(*waits)]},
+            always={current: _shows((reader, 1, posts))},
+            latency_ms={},
+            setting=f"{design.setting} {reader}'s feed is loaded meanwhile, and again "
+            "afterward.",
+        )
 
 
 def celebrity_feeds(publish: Handler, feed: Handler) -> list[Design]:
@@ -262,6 +222,22 @@ def celebrity_feeds(publish: Handler, feed: Handler) -> list[Design]:
     budgets = {"publish": FEED_MS, "feed": FEED_MS}
     ann, bob, cal = (request(feed, name) for name in ("Ann", "Bob", "Cal"))
     merged = "a feed has its timeline and its celebrities' posts, once, newest first"
+    # Nobody reads here, because the keys that `feed` writes aren't the post's doing.
+    few_keys = Design(
+        stores,
+        {"nasa": request(publish, "nasa", 100)},
+        faults=FAULTS,
+        max_faults=2,
+        always={
+            f"a post changes at most {KEYS_PER_POST} keys, however many follow "
+            "its author": explained(
+                lambda w: len(keys_written(w)) <= KEYS_PER_POST,
+                lambda w: f"One post changed {listed(keys_written(w))}.",
+            )
+        },
+        eventually={"`publish` returns": explained(lambda w: w.done, got)},
+        setting="Ann, Bob and Cal follow nasa, which publishes post 100.",
+    )
     one_post = Design(
         stores,
         {
@@ -270,13 +246,6 @@ def celebrity_feeds(publish: Handler, feed: Handler) -> list[Design]:
             "Cal": cal.after("Bob"),
         },
         faults=FAULTS,
-        always={
-            f"a post changes at most {KEYS_PER_POST} keys, however many follow "
-            "its author": explained(
-                lambda w: len(keys_written(w)) <= KEYS_PER_POST,
-                lambda w: f"One post changed {listed(keys_written(w))}.",
-            )
-        },
         eventually={merged: _shows(("Bob", 0, [101, 100, 98]), ("Cal", 0, [100]))},
         latency_ms=budgets,
         setting="Ann, Bob and Cal follow nasa, which publishes post 100. Bob's "
@@ -334,42 +303,19 @@ def celebrity_feeds(publish: Handler, feed: Handler) -> list[Design]:
         setting="Post 100 is nasa's, and 99 is lego's. Bob follows both, Cal and Ann "
         "follow nasa, and Dee follows neither.",
     )
+    reloaded = replace(
+        one_post,
+        clients={"nasa": one_post.clients["nasa"], "Bob": [bob, bob.after("nasa")]},
+        eventually={merged: _shows(("Bob", 1, [101, 100, 98]))},
+        setting="Bob follows nasa, and his timeline has 101 and 98. He loads his feed "
+        "while nasa publishes post 100, and again afterward.",
+    )
     return [
+        few_keys,
         one_post,
         several,
         no_celebrities,
         mixed,
         replace(one_post, max_faults=2),
-        *_long_celebrity_feeds(publish, feed),
+        reloaded,
     ]
-
-
-def _long_celebrity_feeds(publish: Handler, feed: Handler) -> list[Design]:
-    """Return a timeline, and then a celebrity, with more than a page of posts."""
-    ann = request(feed, "Ann")
-    # Neither end of this list has all of the newest posts.
-    arrivals = [str(post) for post in (*MANY[::-2], *MANY[1::2])]
-    long_timeline = Design(
-        {"redis": Redis(CELEBRITIES | {"feed:Ann": arrivals})},
-        {"Ann": ann},
-        max_faults=0,
-        eventually=_shows_a_page("Ann"),
-        setting=f"Ann's timeline has {len(MANY)} posts, which arrived out of order.",
-    )
-
-    def long_list(posts: Iterable[int], setting: str = "") -> Design:
-        return replace(
-            long_timeline,
-            stores={"redis": Redis(CELEBRITIES)},
-            clients={
-                "nasa": [request(publish, "nasa", post) for post in posts],
-                "Ann": ann.after("nasa"),
-            },
-            setting=f"Ann follows nasa, which {LONG_RUN} {setting}".strip(),
-        )
-
-    reclassified = replace(
-        long_list(MANY, f"Her timeline has post {MANY[-1]} too."),
-        stores={"redis": Redis(CELEBRITIES | {"feed:Ann": [str(MANY[-1])]})},
-    )
-    return [long_timeline, long_list(MANY), reclassified, long_list(RETRIED, RETRIES)]

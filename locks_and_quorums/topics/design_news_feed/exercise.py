@@ -11,7 +11,8 @@ from locks_and_quorums.grading.designs import (
 )
 from locks_and_quorums.grading.task import Judged, Task
 
-from .design import BYSTANDERS, feeds, without_long_run
+from .design import BYSTANDERS, feeds
+from .traffic import fan_out_traffic
 
 NAME = "fan-out-and-delete"
 SIZES = (
@@ -24,8 +25,11 @@ SIZES = (
 def grade(answer: Answer) -> Judged:
     """Check the four handlers together, so that any layout of keys will do."""
     names = "publish", "delete", "fan_out", "feed"
-    designs = feeds(*(handler(answer, name) for name in names))
-    judged = without_long_run(judge_design(*with_bystanders(designs, BYSTANDERS)))
+    handlers = [handler(answer, name) for name in names]
+    judged = judge_design(
+        *with_bystanders(feeds(*handlers), BYSTANDERS),
+        traffic=lambda: fan_out_traffic(*handlers),
+    )
     return replace(judged, text=f"{judged.text} {SIZES}") if judged.ok else judged
 
 

@@ -4,15 +4,18 @@ from locks_and_quorums.grading.answer import Answer
 from locks_and_quorums.grading.designs import GIVES, handler, judge_design
 from locks_and_quorums.grading.task import Judged, Task
 
-from .design import celebrity_feeds, without_long_run
+from .design import celebrity_feeds
+from .traffic import celebrity_traffic
 
 NAME = "merge-celebrity-posts"
 
 
 def grade(answer: Answer) -> Judged:
     """Check the write together with the read, so that any layout of keys will do."""
-    designs = celebrity_feeds(handler(answer), handler(answer, "feed"))
-    return without_long_run(judge_design(*designs))
+    handlers = handler(answer), handler(answer, "feed")
+    return judge_design(
+        *celebrity_feeds(*handlers), traffic=lambda: celebrity_traffic(*handlers)
+    )
 
 
 STARTER = """

@@ -138,6 +138,27 @@ def api_requests(allow: Handler) -> Iterator[Design]:
     )
     yield _several_counters(allow)
     yield _later_windows(allow)
+    yield from _after_the_limit(allow)
+
+
+def _after_the_limit(allow: Handler) -> Iterator[Design]:
+    """Yield a client who keeps calling after a rejection, and after a failure."""
+    persistent = {"Ann": [request(allow, "acme", 7, 1)] * 4}
+    setting = "Ann sends four requests with one API key, whose limit is 1."
+    stays = "a key that has reached its limit is rejected until the next window"
+    extra = "a failure lets at most one extra request through"
+    yield _api(
+        persistent,
+        setting,
+        faults=(),
+        always={stays: explained(lambda w: _allowed(w) <= 1, _tally)},
+    )
+    yield _api(
+        persistent,
+        setting,
+        faults=["timeout"],
+        always={extra: explained(lambda w: _allowed(w) <= 2, _tally)},
+    )
 
 
 def _later_windows(allow: Handler) -> Design:
@@ -188,11 +209,16 @@ def _several_counters(allow: Handler) -> Design:
     )
 
 
-def _logins(left: dict[str, int], clients: dict[str, Any], **options: Any) -> Design:
+def login_stores(left: dict[str, int]) -> dict[str, Any]:
+    """Return both stores, with each login's number of guesses."""
     schema = "CREATE TABLE logins (id text PRIMARY KEY, guesses int NOT NULL);"
     schema += "".join(f"INSERT INTO logins VALUES {row!r};" for row in left.items())
     redis = Redis({f"guesses:{id}": n for id, n in left.items()}, replica=True)
-    stores = {"redis": redis, "db": Postgres(schema)}
+    return {"redis": redis, "db": Postgres(schema)}
+
+
+def _logins(left: dict[str, int], clients: dict[str, Any], **options: Any) -> Design:
+    stores = login_stores(left)
     return Design(stores, clients, must_catch={"may_guess": [*stores]}, **options)
 
 

@@ -5,6 +5,7 @@ from locks_and_quorums.grading.designs import GIVES, handler, judge_design
 from locks_and_quorums.grading.task import Judged, Task
 
 from .design import api_requests
+from .traffic import api_traffic
 
 NAME = "limit-the-api"
 STARTER = """
@@ -40,7 +41,9 @@ async def allow(redis, api_key, window, limit):
 
 def grade(answer: Answer) -> Judged:
     """Check the limit, the counters' lifetime and an outage."""
-    return judge_design(*api_requests(handler(answer)))
+    return judge_design(
+        *api_requests(handler(answer)), traffic=lambda: api_traffic(handler(answer))
+    )
 
 
 TASK = Task(

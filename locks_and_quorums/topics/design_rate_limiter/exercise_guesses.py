@@ -10,6 +10,7 @@ from locks_and_quorums.grading.designs import (
 from locks_and_quorums.grading.task import Judged, Task
 
 from .design import BYSTANDERS, guesses
+from .traffic import guess_traffic
 
 NAME = "limit-the-guesses"
 STARTER = """
@@ -35,7 +36,10 @@ async def may_guess(db, login):
 def grade(answer: Answer) -> Judged:
     """Check the limit through failovers and outages."""
     designs = guesses(handler(answer))
-    return judge_design(*with_bystanders(designs, BYSTANDERS))
+    return judge_design(
+        *with_bystanders(designs, BYSTANDERS),
+        traffic=lambda: guess_traffic(handler(answer)),
+    )
 
 
 TASK = Task(

@@ -183,6 +183,19 @@ class Audit:
         return " ".join([*dict.fromkeys(rejected), f"In the end, {ends}."])
 
 
+def ride_stores(offers: list[Offer]) -> dict[str, Any]:
+    """Return the two shards with these offers, and the drivers' database."""
+    shards = [
+        Postgres(
+            OFFERS + "".join(o.insert() for o in offers if o.id % 2 == shard),
+            ticks_on_reads=False,
+        )
+        for shard in (0, 1)
+    ]
+    drivers = DRIVERS + "INSERT INTO drivers VALUES ('Ann', NULL), ('Bob', NULL);"
+    return {"rides": shards, "drivers": Postgres(drivers)}
+
+
 def matching(
     accept: Handler,
     offers: list[Offer],
@@ -193,16 +206,8 @@ def matching(
 ) -> Design:
     """Return a design in which each client sends its requests in turn."""
     audit = Audit({o.id: o for o in offers}, scripts, winners, "abandon" in faults)
-    shards = [
-        Postgres(
-            OFFERS + "".join(o.insert() for o in offers if o.id % 2 == shard),
-            ticks_on_reads=False,
-        )
-        for shard in (0, 1)
-    ]
-    drivers = DRIVERS + "INSERT INTO drivers VALUES ('Ann', NULL), ('Bob', NULL);"
     return Design(
-        stores={"rides": shards, "drivers": Postgres(drivers)},
+        stores=ride_stores(offers),
         clients={
             name: [request(accept, *r) if isinstance(r, Accept) else r for r in script]
             for name, script in scripts.items()

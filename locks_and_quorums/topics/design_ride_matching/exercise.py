@@ -10,6 +10,7 @@ from locks_and_quorums.grading.designs import (
 from locks_and_quorums.grading.task import Judged, Task
 
 from .design import BYSTANDERS, scenarios
+from .traffic import accept_traffic
 
 NAME = "accept-one-ride"
 
@@ -17,7 +18,10 @@ NAME = "accept-one-ride"
 def grade(answer: Answer) -> Judged:
     """Check the handler against itself, a matcher and the end of a trip."""
     designs = scenarios(handler(answer))
-    return judge_design(*with_bystanders(designs, BYSTANDERS))
+    return judge_design(
+        *with_bystanders(designs, BYSTANDERS),
+        traffic=lambda: accept_traffic(handler(answer)),
+    )
 
 
 STARTER = """

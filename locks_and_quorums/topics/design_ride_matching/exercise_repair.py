@@ -14,6 +14,7 @@ from locks_and_quorums.grading.designs import (
 from locks_and_quorums.grading.task import Judged, Task
 
 from .repair_scenarios import BYSTANDERS, scenarios
+from .traffic import assign_traffic
 
 NAME = "repair-a-ride"
 KEY_POINT = (
@@ -34,7 +35,8 @@ def grade(answer: Answer) -> Judged:
         # Its line number would count the lines of our schema.
         reason = re.sub(r"^In (line \d+ of )?the schema[,:] ", "", str(error))
         return refused(f"In `MIGRATION`, {reason}")
-    return with_key_point(judge_design(*designs), KEY_POINT)
+    judged = judge_design(*designs, traffic=lambda: assign_traffic(assign, migration))
+    return with_key_point(judged, KEY_POINT)
 
 
 STARTER = '''

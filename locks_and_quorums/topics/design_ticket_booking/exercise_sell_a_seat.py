@@ -11,6 +11,7 @@ from locks_and_quorums.grading.task import Judged, Task
 
 from .design import MAP_BYSTANDERS, browsing
 from .scenarios import BYSTANDERS, Shop
+from .traffic import map_traffic, sale_traffic
 
 NAME = "sell-a-seat"
 STARTER = '''
@@ -124,9 +125,15 @@ async def seat_map(db_replica):
 def grade(answer: Answer) -> Judged:
     """Check paying, and then browsing."""
     pay, seat_map = handler(answer), handler(answer, "seat_map")
+
+    def traffic() -> None:
+        sale_traffic(Shop(pay))
+        map_traffic(seat_map)
+
     return judge_design(
         *with_bystanders(Shop(pay).scenarios(), BYSTANDERS),
         *with_bystanders(browsing(seat_map), MAP_BYSTANDERS),
+        traffic=traffic,
     )
 
 

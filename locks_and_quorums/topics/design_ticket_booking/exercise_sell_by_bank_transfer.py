@@ -10,6 +10,7 @@ from locks_and_quorums.grading.designs import (
 from locks_and_quorums.grading.task import Judged, Task
 
 from .scenarios import BYSTANDERS, Shop
+from .traffic import sale_traffic
 
 NAME = "sell-by-bank-transfer"
 STARTER = '''
@@ -107,8 +108,11 @@ async def pay(db, cards, order, key, card):
 
 def grade(answer: Answer) -> Judged:
     """Check paying, with final payments."""
-    designs = Shop(handler(answer), transfers=True).scenarios()
-    return judge_design(*with_bystanders(designs, BYSTANDERS))
+    shop = Shop(handler(answer), transfers=True)
+    return judge_design(
+        *with_bystanders(shop.scenarios(), BYSTANDERS),
+        traffic=lambda: sale_traffic(shop),
+    )
 
 
 TASK = Task(

@@ -55,6 +55,13 @@ class Sale:
 
     def conditions(self) -> dict[str, Conditions]:
         """Return the requirements, as arguments for a `Design`."""
+        return {
+            group: {text: unless(facts) for text, facts in conditions.items()}
+            for group, conditions in self.facts().items()
+        }
+
+    def facts(self) -> dict[str, dict[str, Any]]:
+        """Return the function that describes a breach of each requirement."""
         always = {
             '`pay` returns "booked", "taken", "declined", "pending" or "conflict"': (
                 self._odd_replies
@@ -77,12 +84,7 @@ class Sale:
             "every attempt ends with a `result`": _unfinished,
         }
         progress = {"each seat that someone can pay for is sold": self._unsold}
-        groups: dict[str, dict[str, Any]]
-        groups = {"always": always, "eventually": eventually, "progress": progress}
-        return {
-            group: {text: unless(facts) for text, facts in conditions.items()}
-            for group, conditions in groups.items()
-        }
+        return {"always": always, "eventually": eventually, "progress": progress}
 
     def _replies(self, w: World) -> Iterator[tuple[Attempt, Any]]:
         """Leave out what `hold` returned, and the requests that were never sent."""

@@ -38,9 +38,18 @@ class Transfer(NamedTuple):
 Scripts = dict[str, list[Transfer]]
 
 
-def _database(tables: str, opening: dict[int, int]) -> Postgres:
+def database(tables: str, opening: dict[int, int]) -> Postgres:
+    """Return a database with these accounts and further tables."""
     rows = ", ".join(map(str, opening.items()))
     return Postgres(f"{ACCOUNTS} {tables} INSERT INTO accounts VALUES {rows}")
+
+
+def two_shards(tables: str, opening: dict[int, int]) -> list[Postgres]:
+    """Return the databases of the even accounts and of the odd ones."""
+    return [
+        database(tables, {n: money for n, money in opening.items() if n % 2 == shard})
+        for shard in (0, 1)
+    ]
 
 
 def balances(*databases: dict[str, list[dict[str, int]]]) -> dict[int, int]:
@@ -69,12 +78,8 @@ def sharded(
     eventually: dict[str, Explained],
 ) -> Design:
     """Return two shards and a queue, adding the requirements on the balances."""
-    shards = [
-        _database(tables, {n: money for n, money in opening.items() if n % 2 == shard})
-        for shard in (0, 1)
-    ]
     return Design(
-        {"shards": shards, "credits": Queue(credit)},
+        {"shards": two_shards(tables, opening), "credits": Queue(credit)},
         {
             name: [request(transfer, *each) for each in script]
             for name, script in scripts.items()
@@ -201,7 +206,7 @@ def _top_ups(
         for payer, _ in payments.values()
     }
     return Design(
-        {"db": _database(TOP_UPS, opening), "cards": Payments(["Ann"], on_result)},
+        {"db": database(TOP_UPS, opening), "cards": Payments(["Ann"], on_result)},
         clients,
         always={
             "the wallet never gains more than the successful charges": explained(

@@ -9,6 +9,7 @@ from locks_and_quorums.grading.designs import (
 )
 from locks_and_quorums.grading.task import Judged, Task
 
+from .traffic import transfer_traffic
 from .transfers import BYSTANDERS, scenarios
 
 NAME = "move-money-once"
@@ -16,8 +17,12 @@ NAME = "move-money-once"
 
 def grade(answer: Answer) -> Judged:
     """Check the request handler together with the queue's consumer."""
-    designs = scenarios(handler(answer), handler(answer, "credit"))
-    return judge_design(*with_bystanders(designs, BYSTANDERS))
+    handlers = handler(answer), handler(answer, "credit")
+    designs = scenarios(*handlers)
+    return judge_design(
+        *with_bystanders(designs, BYSTANDERS),
+        traffic=lambda: transfer_traffic(*handlers),
+    )
 
 
 STARTER = '''

@@ -10,14 +10,19 @@ from locks_and_quorums.grading.designs import (
 from locks_and_quorums.grading.task import Judged, Task
 
 from .design import TOP_UP_BYSTANDERS, top_ups
+from .traffic import top_up_traffic
 
 NAME = "top-up-by-webhook"
 
 
 def grade(answer: Answer) -> Judged:
     """Check the request handler together with the webhook."""
-    designs = top_ups(handler(answer), handler(answer, "on_result"))
-    return judge_design(*with_bystanders(designs, TOP_UP_BYSTANDERS))
+    handlers = handler(answer), handler(answer, "on_result")
+    designs = top_ups(*handlers)
+    return judge_design(
+        *with_bystanders(designs, TOP_UP_BYSTANDERS),
+        traffic=lambda: top_up_traffic(*handlers),
+    )
 
 
 STARTER = '''

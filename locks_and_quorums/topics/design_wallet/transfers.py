@@ -22,6 +22,7 @@ BYSTANDERS = {
     for account in (62, 63)
 }
 STATUSES = "accepted", "declined", "mismatch"
+MOVES_ONCE = "a transfer moves its amount once if it's accepted, and nothing otherwise"
 ODD_KEY = f"ios:{'3f2b8c1e-7a4d-4e9b-b6f0-5c1d2e8a9b7c/' * 3}pay_1|v2.0, retry #a"
 
 
@@ -126,8 +127,7 @@ def wallet(
             "a transfer that the balance covers is accepted": unless(
                 audit.false_declines
             ),
-            "a transfer moves its amount once if it's accepted, and nothing "
-            "otherwise": unless(audit.unsettled),
+            MOVES_ONCE: unless(audit.unsettled),
         },
     )
 
