@@ -5,7 +5,7 @@ import json
 import pytest
 from building import ROOT
 from live_ports import run_script
-from released_work import DUMPS
+from released_work import DUMPS, sheets_of
 
 from locks_and_quorums.interviews.source import read_interview
 
@@ -141,3 +141,62 @@ def test_an_import_keeps_every_attempt_of_a_browser_that_started_from_this_one()
     (kept,) = run_script(STUDY / "progress-file.js", driver, [DRAFT, second], STORAGE)
 
     assert [each["notes"] for each in kept] == ["first"]
+
+
+def unnamed(notes, at, *rows, **fields):
+    """Return what an earlier release stored of a first attempt."""
+    row = dict.fromkeys(["invariant", "level", "reason", "technology", "tradeoff"], "")
+    row |= {"at": 1, "order": 1, "sheet": "design-auction"}
+    stored = {f"checklist:{name}": row | {"operation": name} for name in rows}
+    if notes is not None:
+        stored["mock:design-auction"] = {"at": at, "notes": notes, **fields}
+    return stored
+
+
+SCORED = {"scored": True, "scoredAt": 1}
+UNNAMED = [
+    # Two sittings.
+    (unnamed("a", 1, "x"), unnamed("b", 2, "y"), {"a": ["x"], "b": ["y"]}),
+    (unnamed("a", 1, "x"), unnamed("ab", 1, "y"), {"a": ["x"], "ab": ["y"]}),
+    (unnamed("a", 1), unnamed("b", 2), {"a": [], "b": []}),
+    (unnamed("a", 1, **SCORED), unnamed("ab", 2, "y"), {"a": [], "ab": ["y"]}),
+    (unnamed(None, 1, "x"), unnamed("b", 2, "y"), {"": ["x"], "b": ["y"]}),
+    (unnamed(None, 1, "x"), unnamed("b", 2, attempt="id"), {"": ["x"], "b": []}),
+    (unnamed("a", 1, "x"), unnamed("b", 2, attempt="id"), {"a": ["x"], "b": []}),
+    # One sitting, and a backup or another browser's version of it.
+    (unnamed("a", 1, "x"), unnamed("b", 2, "x", "y"), {"b": ["x", "y"]}),
+    (unnamed("a", 1), unnamed("ab", 2, "y"), {"ab": ["y"]}),
+    (unnamed("a", 1, **SCORED), unnamed("b", 2, **SCORED), {"b": []}),
+    (unnamed(None, 1, "x"), unnamed("b", 2, "x"), {"b": ["x"]}),
+]
+# Each browser imports the other's first file twice, and then its latest.
+EXCHANGE = """const load = (entries) => {
+    storedKeys().forEach((key) => writeStored(key, null));
+    for (const [key, record] of entries) writeStored(key, JSON.stringify(record));
+    return collectProgress();
+  };
+  const entries = (file) => file.records.map((each) =>
+    [recordKey(each.kind, each.id), each.record]);
+  function merged(own, other) {
+    load(entries(own));
+    mergeProgress(other);
+    return collectProgress();
+  }
+  for (const pair of input) {
+    const [a, b] = pair.map((each) =>
+      load(Object.entries(each).map(([key, record]) => [`v1:${key}`, record])));
+    const [ab, ba] = [merged(a, b), merged(b, a)];
+    const files = [ab, ba, merged(ab, b), merged(ba, a), merged(b, ab), merged(ab, ba)];
+    console.log(JSON.stringify(files.map(({ records }) => records)));
+  }"""
+
+
+def test_first_attempts_without_ids_are_joined_only_if_they_are_one_sitting():
+    pairs = [case[:2] for case in UNNAMED]
+    results = run_script(STUDY / "progress-file.js", EXCHANGE, pairs, STORAGE)
+
+    for (*_, expected), files in zip(UNNAMED, results, strict=True):
+        for records in files:
+            (record,) = (each["record"] for each in records if each["kind"] == "mock")
+            rows = {e["id"]: e["record"] for e in records if e["kind"] == "checklist"}
+            assert sheets_of(record, rows) == expected

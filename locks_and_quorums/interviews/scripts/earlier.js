@@ -1,8 +1,8 @@
-// The attempts before a retake. Each is folded, because it may show the key points.
+// The attempts before the current one. Each is folded, because it may show the key points.
 
 import { make } from "../../figures/scripts/dom.js";
 import { box, button, exportButtons, paragraph } from "../../workbench/scripts/controls.js";
-import { deleteEarlierAttempt, earlierAttempts } from "./attempt.js";
+import { continueAttempt, deleteEarlierAttempt, earlierAttempts } from "./attempt.js";
 import { rowSummary } from "./rows.js";
 import { transcriptMarkdown, transcriptOf } from "./transcript.js";
 
@@ -12,8 +12,9 @@ export const written = (text) => (text.trim() ? [paragraph("mock-written", text)
 /**
  * @param {import("./content.js").Content} content
  * @param {() => void} onDelete
+ * @param {() => void} onContinue
  */
-export function createEarlierAttempts(content, onDelete) {
+export function createEarlierAttempts(content, onDelete, onContinue) {
   const element = box("mock-earlier");
   let shown = "";
 
@@ -30,11 +31,12 @@ export function createEarlierAttempts(content, onDelete) {
       deleteEarlierAttempt(content.page, attempt);
       onDelete();
     }
+    const resume = attempt.scored ? "" : button("Continue this attempt", () => [continueAttempt(content.page, attempt), onContinue()]);
     return make("details", {}, make("summary", {}, `Attempt ${index + 1}${date}: ${result}`), box("wb-section",
       ...written(notes), ...rows.map(rowSummary),
       ...followUps.flatMap(({ question, answer }) => [paragraph("wb-task", question), ...written(answer)]),
       paragraph("wb-task", score), ...points.map(({ text, covered }) => paragraph("", make("b", {}, covered ? "✓ Covered. " : "✗ Missed. "), text)),
-      box("wb-actions", ...exportButtons(() => transcriptMarkdown(transcript), status, `${content.page}-attempt-${index + 1}`, "attempt"), button("Delete this attempt", remove)), status));
+      box("wb-actions", ...exportButtons(() => transcriptMarkdown(transcript), status, `${content.page}-attempt-${index + 1}`, "attempt"), resume, button("Delete this attempt", remove)), status));
   }
 
   function render() {

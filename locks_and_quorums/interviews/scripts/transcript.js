@@ -1,10 +1,10 @@
 // The reader's work as a Markdown file or a printed sheet. Neither has a key point until the
 // reader has scored the sheet, so both can go to a friend who plays the interviewer.
 
+import { sheetName } from "../../quiz/scripts/study/mock-sheets.js";
 import { escapeMarkdown, fenced, rowMarkdown } from "../../workbench/scripts/markdown.js";
 import { printDocument, printedTable, tag } from "../../workbench/scripts/printing.js";
 import { filledRows } from "../../workbench/scripts/sheet.js";
-import { sheetName } from "./attempt.js";
 import { layoutOfRows } from "./rows.js";
 import { markedPoints, scoreText } from "./scoring.js";
 

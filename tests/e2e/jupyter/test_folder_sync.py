@@ -12,6 +12,7 @@ from types import SimpleNamespace
 import pytest
 from building import ROOT
 from playwright.sync_api import expect
+from released_work import SITTINGS, sheets_of
 
 from locks_and_quorums.browser import folder as folders
 from locks_and_quorums.browser.modules import join
@@ -156,7 +157,8 @@ def test_two_writes_from_one_version_both_survive(course):
     home, school = course.notebook(), course.notebook()
     for notebook, choice in (home, "a"), (school, "b"):
         notebook.answer("A1", choice)
-        notebook.save("mock", "design-auction", at=ord(choice), notes=choice)
+        version = {"at": ord(choice), "attempt": "one", "notes": choice}
+        notebook.save("mock", "design-auction", **version)
         notebook.click_later()
         notebook.deliver(notebook.run_kernel())  # both have read, and will now write
     home.sync(), school.sync(), home.sync()
@@ -182,6 +184,38 @@ def test_retakes_on_two_computers_both_survive(course):
     attempts = [*record["earlier"], record]
     assert [each["notes"] for each in attempts] == ["first", "a", "b"]
     assert not course.records("conflict")
+
+
+@pytest.mark.parametrize("first", ["laptop", "phone"])
+def test_two_sittings_without_ids_stay_two_attempts(course, first):
+    names = sorted(["laptop", "phone"], key=lambda name: name != first)
+    notebooks = [course.notebook() for _ in names]
+    for name, notebook in zip(names, notebooks, strict=True):
+        for key, text in SITTINGS[name].items():
+            notebook.call("writeStored", key.partition(":")[2], text)
+    for notebook in notebooks * 2:
+        notebook.sync()
+
+    record = course.records("mock")["design-auction"]
+    rows = course.records("checklist")
+    assert sheets_of(record, rows) == {"laptop": ["laptop"], "phone": ["phone"]}
+    assert not course.records("conflict")
+    for notebook in notebooks:
+        assert notebook.call("readRecord", "mock", "design-auction") == record
+        assert {id: notebook.call("readRecord", "checklist", id) for id in rows} == rows
+
+
+def test_a_sitting_without_an_id_that_both_continue_stays_one(course):
+    home, school = course.notebook(), course.notebook()
+    home.save("mock", "design-auction", at=1, notes="first")
+    home.sync(), school.sync()
+    for notebook, name in (home, "a"), (school, "b"):
+        notebook.save("mock", "design-auction", at=ord(name), notes=name)
+        notebook.save("checklist", name, **ROW | {"operation": name})
+    home.sync(), school.sync(), home.sync()
+
+    record = course.records("mock")["design-auction"]
+    assert sheets_of(record, course.records("checklist")) == {"b": ["a", "b"]}
 
 
 def test_edits_in_turn_are_no_conflict_even_with_a_wrong_clock(course):

@@ -6,9 +6,10 @@
 // later file from one that was restored or replaced, where a missing record means nothing.
 
 import { FOLDER, isStorageRefused, readStored, writeStored } from "../../../browser/scripts/storage.js";
-import { stamp } from "../../../browser/scripts/store.js";
+import { stamp, updateRecord } from "../../../browser/scripts/store.js";
 import { fingerprint } from "./lineage.js";
 import { canonical, logName } from "./merge.js";
+import { mockOf, nameSittings } from "./mock-sittings.js";
 import { SYNC_KEY, collectProgress, mergeProgress, parseAnyKind, recordKey } from "./progress-file.js";
 
 /**
@@ -94,11 +95,30 @@ function withoutDeleted(entry, base, other = []) {
   return { kind, id, record: { ...record, [logName(kind)]: log } };
 }
 
-/** @type {(file: Progress, theirs: Hashes, base: Hashes) => void} */
-function applyChanges(file, theirs, base) {
+/**
+ * Tells apart the sittings of each mock interview that both sides have worked on. It comes
+ * first, because afterward nothing says which side a row came from.
+ * @type {(file: Progress, base: Hashes) => Progress}
+ */
+function withSittingsNamed(file, base) {
   /** @type {Progress} */
   const local = collectProgress();
-  const [ours, localRecords, fileRecords] = [hashesOf(local), recordsByKey(local), recordsByKey(file)];
+  const [ours, theirs] = [local, file].map((side) => {
+    const hashes = hashesOf(side);
+    return [...recordsByKey(side)].filter(([key]) => hashes[key][0] !== base[key]?.[0]).map(([, entry]) => mockOf(entry));
+  });
+  const pages = ours.filter((page) => theirs.includes(page));
+  const [renamed, records] = nameSittings(local.records, file.records, pages, (page) => recordKey("mock", page) in base);
+  for (const { kind, id, record } of renamed) updateRecord(kind, id, () => record);
+  return { ...file, records };
+}
+
+/** @type {(found: Progress, base: Hashes) => void} */
+function applyChanges(found, base) {
+  const file = withSittingsNamed(found, base);
+  /** @type {Progress} */
+  const local = collectProgress();
+  const [ours, theirs, localRecords, fileRecords] = [hashesOf(local), hashesOf(file), recordsByKey(local), recordsByKey(file)];
   /** @type {Entry[]} */
   const contested = [];
   for (const key of new Set([...localRecords.keys(), ...fileRecords.keys()])) {
@@ -116,7 +136,7 @@ function applyChanges(file, theirs, base) {
   }
   for (const entry of local.raw)
     if (rawName(entry) in base && !(rawName(entry) in theirs) && readStored(entry.key) === entry.text) writeStored(entry.key, null);
-  mergeProgress({ records: contested, raw: file.raw.filter((entry) => !(rawName(entry) in base)), basedOn: file.basedOn });
+  mergeProgress({ records: contested, raw: file.raw.filter((entry) => !(rawName(entry) in base)), basedOn: file.basedOn }, []);
 }
 
 /**
@@ -137,7 +157,7 @@ export function pull(file, version, isCurrent) {
   const ownWrite = sent.find(({ time }) => time === revisions[writer]);
   if (!isLater && !isCurrent && !ownWrite) return false;
   const common = isLater || ownWrite ? Object.entries({ ...base?.hashes, ...ownWrite?.changes }) : [];
-  applyChanges(file, hashes, Object.fromEntries(common.flatMap(([key, list]) => (list ? [[key, list]] : []))));
+  applyChanges(file, Object.fromEntries(common.flatMap(([key, list]) => (list ? [[key, list]] : []))));
   // Once the file has moved on, the writes that were based on it can only be refused.
   writeState({ writer, base: { revisions, hashes, version }, sent: base?.version === version ? sent : [] });
   return true;

@@ -65,7 +65,7 @@ function combineQuizzes(newer, older) {
 /** @type {(one: MockAttempt) => (other: MockAttempt) => boolean} */
 const isVersionOf = (one) => (other) => (one.attempt ?? "") === (other.attempt ?? "");
 /** @type {(record: MockAttempt) => MockAttempt[]} */
-const attemptsOf = ({ earlier, ...current }) => [current, ...(earlier ?? [])];
+export const attemptsOf = ({ earlier, ...current }) => [current, ...(earlier ?? [])];
 /** @type {(record: any, version: any) => boolean} */
 export const hasAttempt = (record, version) => attemptsOf(record).some((each) => canonical(each) === canonical(version));
 

@@ -8,6 +8,8 @@ import { CORRECTIONS_KEY } from "./clock.js";
 import { currentDay, isoDay } from "./days.js";
 import { LINEAGE_KEY, fingerprint, fingerprintsIn, importedVersions } from "./lineage.js";
 import { asChosenAttempt, canonical, combine, hasAttempt, isNewer, mergeRecords } from "./merge.js";
+import { copyOfRow, sheetName } from "./mock-sheets.js";
+import { mockOf, nameSittings } from "./mock-sittings.js";
 import { quizEvent } from "./quiz-state.js";
 import { settingProblem } from "./setting-values.js";
 import { byId, el } from "./ui.js";
@@ -129,15 +131,24 @@ function planGrading(writes, quizId, { record: quiz, ungraded = [] }) {
   }
 }
 
-function planImport({ records, raw, basedOn }) {
+// `pages` are the mock interviews whose sittings may still have to be told apart.
+function planImport({ records, raw, basedOn }, pages = records.map(mockOf)) {
   const ancestors = new Set(fingerprintsIn(basedOn));
   const lineage = new Set([...importedVersions(), ...ancestors]);
   const quizzes = new Map();
   const writes = new Map();
   const read = (key) => writes.get(key) ?? readStored(key);
   const counts = { added: 0, merged: 0, conflicts: 0, skipped: [] };
-  const kept = new Set(savedConflicts().map(({ slot, ...conflict }) => canonical(conflict)));
+  const isAncestor = (key) => ancestors.has(fingerprint(key, parseRecord("mock", readStored(key)).record));
+  const [renamed, incoming] = nameSittings(pages.some(Boolean) ? collectProgress().records : [], records, pages, (page) => isAncestor(recordKey("mock", page)));
+  for (const { kind, id, record } of renamed) write(kind, id, record);
+  const kept = new Set(savedConflicts().map(({ slot }) => canonical(JSON.parse(read(recordKey("conflict", slot))))));
 
+  function write(kind, id, record) {
+    const key = recordKey(kind, id);
+    if (parseAnyKind(kind, read(key)).damaged) keepRaw(`damaged:${key}`, read(key));
+    writes.set(key, JSON.stringify(record));
+  }
   function keepRaw(key, text) {
     let free = key;
     for (let copy = 2; read(free) !== null && read(free) !== text; copy++) free = `damaged:${key.replace(/^damaged:/, "")}:${copy}`;
@@ -150,7 +161,7 @@ function planImport({ records, raw, basedOn }) {
     if (conflict.kind !== "visit") counts.conflicts++;
   }
 
-  for (const { kind, id, record: imported } of records.map(withCurrentNames)) {
+  for (const { kind, id, record: imported } of incoming.map(withCurrentNames)) {
     if (kind === "conflict") {
       keepConflict(imported);
       continue;
@@ -162,7 +173,7 @@ function planImport({ records, raw, basedOn }) {
       counts.skipped.push(problem);
       continue;
     }
-    const { record: local, damaged } = parseAnyKind(kind, read(key));
+    const { record: local } = parseAnyKind(kind, read(key));
     const merged = local === null ? { record: imported } : mergeRecords(kind, local, imported);
     const { record, displaced } = merged;
     // The other browser started from this version, so it is superseded and not in conflict.
@@ -172,8 +183,7 @@ function planImport({ records, raw, basedOn }) {
     if (canonical(record) === canonical(local)) continue;
     if (kind === "quiz") quizzes.set(id, merged);
     if (!ALWAYS_MERGED.includes(kind) && (local === null || isNewer(imported, local))) lineage.add(fingerprint(key, imported));
-    if (damaged) keepRaw(`damaged:${key}`, read(key));
-    writes.set(key, JSON.stringify(record));
+    write(kind, id, record);
     counts[local === null ? "added" : "merged"]++;
   }
   for (const [id, merged] of quizzes) planGrading(writes, id, merged);
@@ -184,10 +194,10 @@ function planImport({ records, raw, basedOn }) {
 
 /**
  * Merges parsed progress. Unlike an import, it keeps in memory what the browser has no room for.
- * @type {(progress: {records: object[], raw: object[], basedOn?: string[]}) => void}
+ * @type {(progress: {records: object[], raw: object[], basedOn?: string[]}, pages?: string[]) => void}
  */
-export function mergeProgress(progress) {
-  for (const [key, text] of planImport(progress).writes) writeStored(key, text);
+export function mergeProgress(progress, pages) {
+  for (const [key, text] of planImport(progress, pages).writes) writeStored(key, text);
 }
 
 // Resolves to { added, merged, conflicts, skipped }, where `skipped` describes unusable settings.
@@ -199,11 +209,22 @@ export async function importProgress(file) {
   return counts;
 }
 
+// A version that goes on as a retake takes a copy of the sheet, which it had shared.
+function planSheetCopy(writes, page, version, { attempt }) {
+  for (const id of recordIds("checklist")) {
+    const row = readRecord("checklist", id);
+    if (row?.sheet !== sheetName(page, version)) continue;
+    const [copyId, copy] = copyOfRow(id, row, attempt);
+    if (!readRecord("checklist", copyId)) writes.set(recordKey("checklist", copyId), JSON.stringify(copy));
+  }
+}
+
 // Swaps a displaced version with the current one. Release b8f4801 also displaced copies of
 // a quiz, which are joined instead.
 export function restoreConflict({ slot, kind, id, record: wanted }) {
   const { record: current } = parseAnyKind(kind, readStored(recordKey(kind, id)));
-  const merged = combine(kind, kind === "mock" && current ? asChosenAttempt(wanted, current) : wanted, current ?? wanted);
+  const restored = kind === "mock" && current ? asChosenAttempt(wanted, current) : wanted;
+  const merged = combine(kind, restored, current ?? wanted);
   const { record, displaced } = merged;
   // The new time keeps the next import from reversing the reader's choice.
   const chosen = record.constructor === Object ? { ...record, at: Date.now() } : record;
@@ -212,5 +233,6 @@ export function restoreConflict({ slot, kind, id, record: wanted }) {
     [recordKey(kind, id), JSON.stringify(chosen)],
   ]);
   planGrading(writes, id, merged);
+  if (restored !== wanted) planSheetCopy(writes, id, wanted, restored);
   writeAll(writes);
 }

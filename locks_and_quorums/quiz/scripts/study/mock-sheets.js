@@ -1,0 +1,24 @@
+// Which rows of the checklist belong to which attempt at a mock interview.
+
+/** @typedef {{kind: string, id: string, record: any}} Entry */
+
+/**
+ * Each attempt's rows have a `sheet` of their own, so a retake needn't move or delete any.
+ * @type {(page: string, attempt: {attempt?: string | null}) => string}
+ */
+export const sheetName = (page, { attempt }) => (attempt ? `${page}/${attempt}` : page);
+
+/** @type {(row: any) => {page: string, attempt: string | null}} */
+export function ownerOf(row) {
+  const [page, attempt = null] = String(row?.sheet ?? "").split("/");
+  return { page, attempt };
+}
+
+/**
+ * Returns a row's copy for another attempt. Every browser gives it the same id.
+ * @type {(id: string, row: any, attempt: string | null) => [string, any]}
+ */
+export const copyOfRow = (id, row, attempt) => [
+  `${id}-${attempt}`,
+  { ...row, sheet: sheetName(ownerOf(row).page, { attempt }) },
+];
