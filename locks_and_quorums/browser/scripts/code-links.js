@@ -1,5 +1,5 @@
-// Links that carry a cell's code: "#edit=" and base64url of { cell, code, moves }. A link to
-// a model also has its version (`model`), and its other edited cells by identity (`others`).
+// Links that carry a cell's code: "#edit=" and base64url of { cell, code, moves }. A link also
+// has the other edited cells that run with it, by identity (`others`), and a model's version (`model`).
 
 import { currentName } from "./renames.js";
 import { loadMigration } from "./upgrade.js";

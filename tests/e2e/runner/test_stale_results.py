@@ -99,6 +99,13 @@ def test_discard_removes_the_verdict_and_keeps_the_hints(solved):
     expect(solved.root.get_by_text("Hint 1 of 2")).to_be_visible()
 
 
+def test_discard_keeps_code_that_passed_if_the_cell_holds_other_code(solved):
+    solved.edit(WRONG)
+    solved.discard()
+
+    expect(solved.root.locator(".run-solved pre")).to_have_text(RIGHT)
+
+
 @pytest.mark.parametrize("change", [lambda cell: cell.edit(WRONG), Cell.discard])
 def test_a_verdict_that_arrives_after_a_change_is_labeled(solved, change):
     solved.run_while(lambda: change(solved))

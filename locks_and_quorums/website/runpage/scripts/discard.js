@@ -8,20 +8,21 @@ const cells = (count) => `${count} cell${count === 1 ? "" : "s"}`;
 
 // The buttons that have something to discard, and no two that would do the same.
 export function discards(cell) {
-  const here = hasSavedCode(cell) ? 1 : 0;
+  const here = cell.isEdited ? 1 : 0;
   const onPage = codeOnPage().length;
   const inCourse = codeInCourse().length;
+  const extentOf = (records) => (records.some(({ older }) => older.length) ? ", and the other versions that you saved" : "");
   const made = [];
-  // An open editor can undo it, but can't bring back the older versions.
-  if (here && cell.editor && !cell.saved.older.length) made.push(button("Discard my code in this cell", () => cell.discard()));
+  // An open editor can undo it.
+  if (here && cell.editor) made.push(button("Discard my code in this cell", () => cell.discard()));
   else if (here) made.push(asking("in this cell", () => cell.discard()));
-  if (onPage > here) made.push(asking(`on this page (${cells(onPage)})`, (where) => cell.discardAll(() => discardEach(codeOnPage()), where)));
-  if (inCourse > onPage) made.push(asking(`in the whole course (${cells(inCourse)})`, (where) => cell.discardAll(() => discardEach(codeInCourse()), where)));
+  if (onPage > here) made.push(asking(`on this page (${cells(onPage)})`, (where) => cell.discardAll(codeOnPage(), where), extentOf(codeOnPage())));
+  if (inCourse > onPage) made.push(asking(`in the whole course (${cells(inCourse)})`, (where) => cell.discardAll(codeInCourse(), where), extentOf(codeInCourse())));
   return made;
 }
 
 // What can't be undone is asked about once more, in place; leaving the button calls it off.
-function asking(where, discard) {
+function asking(where, discard, extent = "") {
   const name = `Discard my code ${where}`;
   const ask = make("span", { role: "status" }); // from the start, so that it is heard
   let asked = 0; // ms since the page began
@@ -31,7 +32,7 @@ function asking(where, discard) {
       made.dataset.asks = "";
       made.style.minWidth = `${made.offsetWidth}px`; // so that it stays under the finger
       made.textContent = "Yes, discard it";
-      ask.textContent = ` This discards your code ${where}. Press again to confirm.`;
+      ask.textContent = ` This discards your code ${where}${extent}. Press again to confirm.`;
     } else if (performance.now() - asked > PAUSE) {
       callOff();
       discard(where);
@@ -49,21 +50,23 @@ function asking(where, discard) {
 
 // A cell's methods that those buttons call.
 export const discarding = {
+  // Only the code that the cell holds. Each version that was set aside has its own button.
   discard() {
+    savedWork.discardSolution(this.id, this.code);
     this.putBook();
     this.tellDiscarded("in this cell");
   },
 
-  discardAll(drop, where) {
+  discardAll(records, where) {
     for (const cell of this.page.cells) if (hasSavedCode(cell)) cell.putBook();
-    drop();
+    discardEach(records);
+    for (const cell of this.page.cells) if (!hasSavedCode(cell)) cell.olderNotice?.remove();
     savedWork.announceStoreChange();
     this.tellDiscarded(where);
   },
 
   putBook() {
     this.put(this.book);
-    savedWork.discardCode(this.id);
     for (const cell of this.model) cell.clearResult();
     this.paintEdit();
     this.paintSolved();

@@ -7,43 +7,50 @@ import { isStale } from "./staleness.js";
 const leaveLink = () => history.replaceState(null, "", location.pathname + location.search);
 
 export const sharing = {
-  // `edits` maps cells to their code. A link with `others` has all of its model's edits, so
-  // the remaining cells need their original code to give the sender's result.
+  // `edits` maps cells to their code. A link with `others` has every edit that its cell runs
+  // with, so the remaining cells need their original code to give the sender's result.
   offer(edits, { moves, model, others }) {
     this.moves = moves;
-    const wanted = [...new Map([...(others ? this.model : []).map((cell) => [cell, cell.book]), ...edits])];
+    const wanted = [...new Map([...(others ? this.program : []).map((cell) => [cell, cell.book]), ...edits])];
     const changes = wanted.filter(([cell, code]) => cell.code !== code);
+    if (!changes.length) {
+      this.tell("This cell already has the code from the link.");
+      this.expose(this.controls);
+      return;
+    }
     const isOutdated = (cell) => cell.isForAnotherModel({ book: cell.book, model });
+    const edited = [...edits].filter(([cell, code]) => code !== cell.book || edits.size === 1);
+    const isOnlyHere = edited.every(([cell]) => cell === this);
+    const hasChanged = edited.some(([cell]) => isOutdated(cell));
+    const elsewhere = edited.length > 1 ? `${edited.length} cells` : "another cell, which this one runs with";
     const words = [
-      `This link contains code for ${edits.size > 1 ? `${edits.size} cells of this model` : "this cell"}. It hasn't been run.`,
-      isOutdated(this) && "This model has changed since the link was made, so the code may give a wrong result.",
+      `This link contains code for ${isOnlyHere ? "this cell" : elsewhere}. It hasn't been run.`,
+      hasChanged && "This model has changed since the link was made, so the code may give a wrong result.",
       changes.some(([cell]) => cell.isEdited) && "It replaces your own edits, which stay saved.",
     ];
-    const blocks = [...edits].flatMap(([cell, code]) => [...(edits.size > 1 ? [make("b", {}, `Cell ${cell.number + 1}`)] : []), codeBlock(code)]);
     const use = async () => {
-      await this.edit();
+      await this.openEditor(); // focusing it would scroll away from Run
       for (const [cell, code] of wanted) if (cell.code !== code) cell.replace(code, isOutdated(cell));
       for (const cell of this.model) if (cell.modelVersion) cell.clearResult();
+      if (!this.isEdited) this.tell("Run will use the link’s code.");
       leaveLink();
     };
-    if (!changes.length) this.tell("This cell already has the code from the link.");
-    else this.notice(words.filter(Boolean).join(" "), blocks, [
+    const offer = this.notice(words.filter(Boolean).join(" "), [], [
       ["Use this code", use],
-      [isOutdated(this) ? "Keep the current model" : "Dismiss", leaveLink],
+      [hasChanged ? "Keep the current model" : "Dismiss", leaveLink],
     ]);
-    this.expose();
+    // The code follows the buttons, because it can be several screens long.
+    for (const [cell, code] of edited) offer.append(isOnlyHere ? "" : make("b", {}, `Cell ${cell.number + 1}`), codeBlock(code));
+    this.expose(offer);
   },
 
   // The address of the reader's own page stays as it is. A browser may not let us copy:
   // then the reader does.
   async copyLink() {
-    const edited = this.model.filter((cell) => cell.isEdited);
-    const [first, ...rest] = this.isEdited || !edited.length ? new Set([this, ...edited]) : edited;
-    const ofModel = this.modelVersion && {
-      model: (edited.find((cell) => cell.isOutdated) ?? this).writtenFor,
-      others: Object.fromEntries(rest.map(({ id, code }) => [id, code])),
-    };
-    const hash = savedWork.linkToCode({ cell: first.id, code: first.code, moves: this.movesShown(), ...ofModel });
+    const edited = this.program.filter((cell) => cell.isEdited);
+    const model = (edited.find((cell) => cell.isOutdated) ?? this.program.find((cell) => cell.modelVersion))?.writtenFor;
+    const others = Object.fromEntries(edited.filter((cell) => cell !== this).map(({ id, code }) => [id, code]));
+    const hash = savedWork.linkToCode({ cell: this.id, code: this.code, moves: this.movesShown(), model, others });
     if (!hash) return this.tell("This code is too long for a link.");
     const link = new URL(hash, location.href).href;
     try {

@@ -43,7 +43,7 @@ export const versions = {
       ? "You also have this version of the cell."
       : `This ${isOutdated ? "model" : "cell"} has changed since you edited it. Here is the version you saved.`;
     const count = this.saved.older.length;
-    this.notice(count > 1 ? `${words} It's the first of ${count}, and either button shows the next.` : words, [codeBlock(older.mine)], [
+    this.olderNotice = this.notice(count > 1 ? `${words} It's the first of ${count}, and either button shows the next.` : words, [codeBlock(older.mine)], [
       ["Use this version", () => { this.replace(older.mine, isOutdated); decided(); }],
       ["Discard this version", decided],
     ]);

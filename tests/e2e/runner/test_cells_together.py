@@ -1,0 +1,165 @@
+"""Links, labels and drafts on a page whose cells build on each other."""
+
+import re
+
+import pytest
+from building import NEEDS_RUNNER
+from playwright.sync_api import expect
+
+from ..cells import START, offering
+from ..pressing import expect_in_view
+
+pytestmark = NEEDS_RUNNER
+
+PAGE = "book/own-experiments.html"
+MODEL, SAMPLE, PICTURE = range(3)
+LABEL = "without your edits"
+
+
+class Notebook:
+    def __init__(self, context, address):
+        self.page = context.new_page()
+        self.page.add_init_script("delete Navigator.prototype.clipboard")
+        self.page.goto(address)
+        self.cell = self.page.locator("[data-run]").nth
+
+    def button(self, name):
+        return self.page.get_by_role("button", name=name)
+
+    def edit(self, number, old, new):
+        cell = self.cell(number)
+        code = cell.locator(".cell_input pre").text_content().removesuffix("\n")
+        assert old in code
+        cell.locator(".run-edit").click()
+        cell.locator(".cm-content").fill(code.replace(old, new))
+        expect(cell.locator(".run-status")).to_have_text("Edited.")
+
+    def run(self, number):
+        cell = self.cell(number)
+        cell.locator(".run-go").click()
+        status = cell.locator(".run-status")
+        expect(status).to_have_text(re.compile("^Done"), timeout=START * 1000)
+        return cell.locator(".run-yours")
+
+    def more(self, number):
+        self.cell(number).locator(".run-more summary").click()
+
+    def link(self, number):
+        self.more(number)
+        self.button("Copy a link").click()
+        return self.page.get_by_label("Copy this link:").input_value()
+
+    def accept(self, code):
+        link = offering(self.cell(MODEL).get_attribute("data-cell"), code)
+        self.page.evaluate("(link) => { location.hash = link; }", link)
+        self.button("Use this code").click()
+        self.page.wait_for_url(lambda url: "#" not in url)
+
+    def confirm(self):
+        self.page.evaluate("() => { performance.now = () => Infinity; }")
+        self.button("Yes, discard it").click()
+
+
+@pytest.fixture
+def visit(open_context, server):
+    def open_notebook(address=f"{server}/{PAGE}", **options):
+        return Notebook(open_context(**options), address)
+
+    return open_notebook
+
+
+def test_a_link_carries_the_edits_above_its_cell(visit):
+    sender, recipient = visit(), visit()
+    sender.edit(MODEL, "w=2, r=2", "w=3, r=3")
+    sender.edit(SAMPLE, "runs=2000", "runs=200")
+    recipient.edit(SAMPLE, "print(", "len(")
+
+    recipient.page.goto(sender.link(SAMPLE))
+    offered = recipient.page.locator(".run-notice pre")
+    expect(offered).to_contain_text(["w=3, r=3", "runs=200"])
+    recipient.button("Use this code").click()
+    recipient.page.wait_for_url(lambda url: "#" not in url)
+
+    expect(recipient.run(SAMPLE)).to_contain_text(re.compile("^0% of reads"))
+    expect(recipient.cell(SAMPLE).locator(".run-notice")).to_contain_text("len(")
+
+
+@pytest.mark.parametrize(("width", "height"), [(360, 640), (800, 600), (1280, 650)])
+def test_a_links_offer_is_in_view(visit, server, width, height):
+    sender = visit(f"{server}/book/distributed-locks.html")
+    sender.cell = sender.page.locator(".tag_model").nth
+    sender.edit(0, "class ", "# mine\nclass ")
+
+    screen = {"width": width, "height": height}
+    recipient = visit(sender.link(0), viewport=screen)
+
+    offer = recipient.page.locator(".run-notice")
+    expect_in_view(offer.locator("> p").first)
+    expect_in_view(recipient.button("Use this code"), recipient.button("Dismiss"))
+    box = recipient.button("Use this code").bounding_box()
+    recipient.page.mouse.dblclick(box["x"] + 20, box["y"] + 20)
+    expect(offer).to_have_count(0)
+    expect_in_view(recipient.page.locator(".tag_model .run-go").first)
+
+
+def test_what_is_stored_below_an_edit_is_labeled_after_a_reload(visit):
+    notebook = visit()
+    outputs = notebook.page.locator(".cell_output")
+    labeled = outputs.filter(has_text=LABEL)
+    notebook.edit(PICTURE, "seed=", "seed=1 + ")
+    expect(outputs.first).not_to_contain_text(LABEL)
+
+    notebook.edit(MODEL, "w=2, r=2", "w=3, r=3")
+    expect(labeled).to_have_count(outputs.count())
+    notebook.page.reload()
+    expect(labeled).to_have_count(outputs.count())
+
+    notebook.more(MODEL)
+    notebook.button("Discard my code on this page").click()
+    notebook.confirm()
+    expect(labeled).to_have_count(0)
+
+
+def test_the_verdict_is_about_the_run_that_is_drawn(visit):
+    notebook = visit()
+    # Only the sample has the crash, so its stale run isn't the one that is drawn.
+    notebook.edit(MODEL, "import Server", "import Crash, Server")
+    notebook.edit(SAMPLE, "runs=2000", 'runs=200, faults=[Crash("r3", at=0)]')
+    both = 'print(row["stale"], world.results["Ann"]["stale"])'
+    notebook.edit(PICTURE, "picture(", f"{both}\npicture(")
+
+    result = notebook.run(PICTURE)
+
+    expect(result.locator(".run-text")).to_have_text("True False")
+    expect(result.locator("figcaption")).to_contain_text("Ann read her own write")
+
+
+def test_discarding_a_links_code_keeps_the_draft_that_it_replaced(visit):
+    notebook = visit()
+    notebook.edit(MODEL, "class ", "# my draft\nclass ")
+    notebook.accept("# a friend's")
+    notebook.page.reload()
+
+    notebook.more(MODEL)
+    notebook.button("Discard my code in this cell").click()
+    notebook.confirm()
+    notebook.page.reload()
+
+    expect(notebook.page.locator(".run-own")).to_have_count(0)
+    expect(notebook.page.locator(".run-older pre")).to_contain_text(["# my draft"])
+
+
+def test_discarding_a_pages_code_names_its_drafts_and_stops_showing_them(visit):
+    notebook = visit()
+    notebook.edit(MODEL, "class ", "# my draft\nclass ")
+    notebook.accept("# a friend's")
+    notebook.more(MODEL)
+    notebook.button("Discard my code in this cell").click()
+    expect(notebook.cell(MODEL)).to_contain_text("# my draft")
+
+    notebook.button("Discard my code on this page").click()
+    expect(notebook.cell(MODEL)).to_contain_text("other versions that you saved")
+    notebook.confirm()
+
+    expect(notebook.cell(MODEL)).not_to_contain_text("# my draft")
+    assert notebook.page.evaluate("savedWork.allCode()") == []
