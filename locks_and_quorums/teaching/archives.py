@@ -160,17 +160,17 @@ class Unpacker:
         return top
 
 
-def head_of(entry: Entry) -> bytes:
+def head_of(entry: Entry, size: int = HEAD_BYTES) -> bytes:
     """Return a file's start without unpacking it, or nothing if it's unreadable."""
     with suppress(OSError, UnreadableError, *DAMAGE):
         if entry.member:
             archive, info = entry.member
             _check_format(info)
             with archive.open(info) as content:
-                return content.read(HEAD_BYTES)
+                return content.read(size)
         if entry.path and os.path.isfile(entry.path):  # a pipe would block
             with entry.path.open("rb") as file:
-                return file.read(HEAD_BYTES)
+                return file.read(size)
     return b""
 
 

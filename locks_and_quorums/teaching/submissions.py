@@ -26,8 +26,8 @@ class Submission:
 
     `answers` are from notebooks, the newest first. `saved` are from progress files,
     starting with those that passed at the time. `claimed` names the file that records
-    a pass of each exercise, and `misplaced` the notebook that has its function in
-    another cell. `unread` has sentences on the files that weren't used, and
+    a pass of each exercise, and `misplaced` the script or notebook that has its
+    function elsewhere. `unread` has sentences on the files that weren't used, and
     `unopened` names those that may be work, such as a script.
     """
 
@@ -57,6 +57,9 @@ def read_submission(student: Student, exercises: Exercises) -> Submission:
             submission.unreadable[file.name] = error
             continue
         _read_cells(file.name, cells, exercises, submission)
+    for path, script in student.scripts.items():
+        for name in exercises.defined_outside(PurePosixPath(path).name, (), [script]):
+            submission.misplaced.setdefault(name, path)
     submission.unreadable |= problems
     _read_saved_code(files, exercises, submission)
     return submission

@@ -149,6 +149,20 @@ def test_every_file_that_is_not_used_is_named(rows, capsys):
     assert "DS_Store" not in printed
 
 
+def test_work_beside_a_wrong_notebook_takes_away_its_zero(rows):
+    beside = {
+        "ann/answer.py": RIGHT.encode(),
+        "bob/final.tar.gz": b"",
+        "cal/plot.py": b"def plot(): ...",
+        "dee/a.pdf": b"%PDF",
+    }
+    notebooks = {f"{name[:3]}/a.ipynb": notebook(WRONG) for name in beside}
+
+    scores = {name: row["score"] for name, row in rows(beside | notebooks).items()}
+
+    assert scores == {"ann": "", "bob": "", "cal": "0", "dee": "0"}
+
+
 @pytest.mark.parametrize("assignment", ["hw", "Lab2", "cs_101"])
 def test_an_assignment_is_not_a_student(tmp_path, capsys, assignment):
     names = [f"{assignment}_1_2023123{n}_{n}.ipynb" for n in range(3)]
