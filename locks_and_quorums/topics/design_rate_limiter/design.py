@@ -143,8 +143,8 @@ def api_requests(allow: Handler) -> Iterator[Design]:
 
 def _after_the_limit(allow: Handler) -> Iterator[Design]:
     """Yield a client who keeps calling after a rejection, and after a failure."""
-    persistent = {"Ann": [request(allow, "acme", 7, 1)] * 4}
-    setting = "Ann sends four requests with one API key, whose limit is 1."
+    persistent = {"Ann": [request(allow, "acme", 7, 1)] * 3}
+    setting = "Ann sends three requests with one API key, whose limit is 1."
     stays = "a key that has reached its limit is rejected until the next window"
     extra = "a failure lets at most one extra request through"
     yield _api(
