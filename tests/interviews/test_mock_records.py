@@ -67,7 +67,7 @@ def test_a_released_score_keeps_its_total_under_todays_key_points(dump, told):
         (FIRST, retake("x", 20, FIRST), "x", ["first"], None),
         (DRAFT, retake("x", 20, FIRST), "x", ["first"], "fir"),
         (FIRST, retake("x", 20, DRAFT), "x", ["first"], "fir"),
-        (FIRST | {"at": 30}, retake("x", 20, DRAFT), "x", ["first"], "fir"),
+        (FIRST | {"at": 30}, retake("x", 20, DRAFT), "first", ["x"], "fir"),
         (retake("x", 20, FIRST), retake("y", 30, FIRST), "y", ["first", "x"], None),
         (FIRST, DRAFT, "first", [], "fir"),
         (FIRST, DRAFT | {"at": 30}, "first", [], "fir"),
@@ -83,7 +83,7 @@ def test_two_devices_agree_and_lose_no_attempt(one, other, current, earlier, dis
     record = merged["record"]
     assert record["notes"] == current
     assert [each["notes"] for each in record.get("earlier", [])] == earlier
-    assert merged.get("displaced", {}).get("notes") == displaced
+    assert [each["notes"] for each in merged["rivals"]] == [displaced] * bool(displaced)
     assert reverse == merged
     assert [each["record"] for each in again] == [record] * 2
 
@@ -114,8 +114,9 @@ def test_the_verdict_on_nine_mid_level_points_and_five_senior(mid, senior, verdi
 
 def test_a_chosen_draft_goes_on_as_a_retake_so_both_scores_outlast_imports():
     driver = """const [draft, first] = input;
-      const chosen = combine("mock", asChosenAttempt(draft, first), first);
-      const record = { ...chosen.record, at: 40 };
+      const restored = asChosenAttempt(draft, first, { id: "visit", at: 40 });
+      const chosen = combine("mock", restored, first);
+      const { record } = chosen;
       const scored = { ...record, scored: true, notes: "second" };
       console.log(JSON.stringify(chosen));
       for (const pair of [[record, first], [record, draft], [scored, first]])
@@ -125,7 +126,7 @@ def test_a_chosen_draft_goes_on_as_a_retake_so_both_scores_outlast_imports():
 
     assert [each["record"]["notes"] for each in results] == [*["fir"] * 3, "second"]
     assert [each["record"]["earlier"] for each in results] == [[FIRST]] * 4
-    assert not any("displaced" in each for each in results)
+    assert not any(each.get("rivals") for each in results)
 
 
 def test_an_import_keeps_every_attempt_of_a_browser_that_started_from_this_one():

@@ -34,6 +34,7 @@ const isRun = shape({ at: isTime, moves: listOf(isText), completed: isFlag });
 const MOCK_ATTEMPT = {
   at: isTime, attempt: optional(isText), asked: optional(listOf(isText)), notes: optional(isText), answers: optional((each) => isObject(each) && Object.values(each).every(isText)),
   points: optional(listOf(isText)), outOf: optional(listOf(isText)), scored: optional(isFlag), scoredAt: optional(isTime), deadline: optional(isTime), paused: optional(isTime),
+  usedAt: optional(isTime), edits: optional((each) => isObject(each) && Object.values(each).every(isTime)),
 };
 
 // For each kind: a check of its fields, the name of its list, and a check of one entry.

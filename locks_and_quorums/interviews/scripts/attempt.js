@@ -1,14 +1,16 @@
 // What is saved of a mock interview: the current attempt, and the ones before it.
 
-import { FOLDER } from "../../browser/scripts/storage.js";
 import { readRecord, recordIds, removeRecord, stamp, updateRecord } from "../../browser/scripts/store.js";
 import { copyOfRow, ownerOf, sheetName } from "../../quiz/scripts/study/mock-sheets.js";
+import { editOf, isWritten, workIn } from "../../quiz/scripts/study/mock-versions.js";
 import { rowsOfSheet } from "../../workbench/scripts/sheet.js";
 
 /**
  * @typedef {object} Attempt
- * @property {number | null} at
- * @property {string | null} attempt its id, which a first attempt from an earlier release lacks
+ * @property {number | null} at when it was last edited
+ * @property {number | null} usedAt when the reader last did anything else with it
+ * @property {Record<string, number> | null} edits see mock-versions.js
+ * @property {string | null} attempt its id, which its first work gives it. A first attempt from an earlier release has none
  * @property {string[] | null} asked the clarifying questions that were opened, or null if that wasn't recorded
  * @property {string} notes
  * @property {Record<string, string>} answers has an entry for each follow-up that was opened
@@ -22,11 +24,9 @@ import { rowsOfSheet } from "../../workbench/scripts/sheet.js";
 
 export const NO_TIMER = { deadline: null, paused: null };
 /** @type {Attempt} */
-const NEW_ATTEMPT = { at: null, attempt: null, asked: null, notes: "", answers: {}, points: [], outOf: null, scored: false, scoredAt: null, ...NO_TIMER };
+const NEW_ATTEMPT = { at: null, usedAt: null, edits: null, attempt: null, asked: null, notes: "", answers: {}, points: [], outOf: null, scored: false, scoredAt: null, ...NO_TIMER };
 
-// The id that a first attempt gets once it's saved. JupyterLab can show one in several outputs.
-/** @type {string} */
-const FIRST_ID = (/** @type {any} */ (globalThis)[`courseFirstAttempt${FOLDER}`] ??= stamp().id);
+const VISIT_ID = stamp().id;
 
 /**
  * Rows can lack a record, if that is damaged or an earlier release saved them.
@@ -34,7 +34,7 @@ const FIRST_ID = (/** @type {any} */ (globalThis)[`courseFirstAttempt${FOLDER}`]
  */
 function unsavedAttempt(page) {
   const owners = recordIds("checklist").map((/** @type {string} */ id) => ownerOf(readRecord("checklist", id)));
-  const { attempt } = owners.find((/** @type {{page: string}} */ each) => each.page === page) ?? { attempt: FIRST_ID };
+  const { attempt } = owners.find((/** @type {{page: string}} */ each) => each.page === page) ?? { attempt: null };
   return { attempt, asked: [] };
 }
 
@@ -47,21 +47,50 @@ export const readAttempt = (page) => withDefaults(readRecord("mock", page) ?? un
 /** @type {(page: string) => Attempt[]} */
 export const earlierAttempts = (page) => (/** @type {{earlier?: object[]} | null} */ (readRecord("mock", page))?.earlier ?? []).map(withDefaults);
 
-/** @type {(page: string, fields: Partial<Attempt>) => boolean} */
-export const saveAttempt = (page, fields) => updateRecord("mock", page, (/** @type {object} */ saved) => ({ ...(!("at" in saved) && unsavedAttempt(page)), ...fields, at: Date.now() }));
+/** @type {(page: string, attempt: Attempt) => boolean} */
+const hasBegun = (page, attempt) => Boolean(attempt.edits) || isWritten(attempt) || rowsOfSheet(sheetName(page, attempt)).length > 0;
 
 /**
- * A merge finds an attempt's rows through its record, so the first row needs one.
- * @type {(page: string) => boolean}
+ * The first work gives an attempt a new id, because a glance at the interview may have been
+ * carried to another browser, where the reader's sitting is another one.
+ * @type {(page: string, attempt: Attempt) => Partial<Attempt>}
  */
-export const beginAttempt = (page) => Boolean(readRecord("mock", page)) || saveAttempt(page, {});
+function nextEdit(page, attempt) {
+  const { id, at } = stamp();
+  return hasBegun(page, attempt) ? editOf(attempt, VISIT_ID, at) : { attempt: id, at, edits: { [VISIT_ID]: at } };
+}
+
+/** @type {(page: string, fields: Partial<Attempt>) => boolean} */
+const storeAttempt = (page, fields) => updateRecord("mock", page, (/** @type {object} */ saved) => ({ ...(!("at" in saved) && { at: Date.now(), ...unsavedAttempt(page) }), ...fields }));
+
+/** @type {(page: string, fields: Partial<Attempt>) => boolean} */
+export function saveAttempt(page, fields) {
+  const attempt = readAttempt(page);
+  const isEdit = workIn({ ...attempt, ...fields }) !== workIn(attempt);
+  return storeAttempt(page, { ...fields, ...(isEdit ? nextEdit(page, attempt) : { usedAt: Date.now() }) });
+}
+
+/**
+ * Gives the current attempt its id, which it needs before it has a row or is put aside.
+ * @param {string} page
+ */
+export function beginAttempt(page) {
+  const attempt = readAttempt(page);
+  storeAttempt(page, hasBegun(page, attempt) ? {} : nextEdit(page, attempt));
+}
+
+/** @type {(attempt: Partial<Attempt>) => Partial<Attempt>} */
+function withTimerPaused(attempt) {
+  const left = (attempt.deadline ?? 0) - Date.now();
+  return attempt.deadline ? { ...attempt, deadline: null, paused: left > 0 ? left : null } : attempt;
+}
 
 /** @param {string} page */
 export function startRetake(page) {
   const { id, at } = stamp();
   beginAttempt(page);
   updateRecord("mock", page, (/** @type {{earlier?: object[]}} */ { earlier, ...current }) => ({
-    ...NEW_ATTEMPT, at, attempt: id, asked: [], earlier: [...(earlier ?? []), { at, ...current, ...NO_TIMER }],
+    ...NEW_ATTEMPT, at, attempt: id, asked: [], earlier: [...(earlier ?? []), withTimerPaused(current)],
   }));
 }
 
@@ -69,13 +98,17 @@ export function startRetake(page) {
 const without = (attempts, attempt) => (attempts ?? []).filter((each) => JSON.stringify(withDefaults(each)) !== JSON.stringify(attempt));
 
 /**
- * Swaps an earlier attempt with the current one, which a merge may have put in its place.
- * @type {(page: string, wanted: Attempt) => void}
+ * Opens an earlier attempt. Returns whether the current one had anything to keep.
+ * @type {(page: string, wanted: Attempt) => boolean}
  */
 export function continueAttempt(page, wanted) {
+  const attempt = readAttempt(page);
+  const isKept = hasBegun(page, attempt) || Boolean(attempt.asked?.length || attempt.deadline || attempt.paused);
+  if (isKept) beginAttempt(page);
   updateRecord("mock", page, (/** @type {{earlier?: object[]}} */ { earlier, ...current }) => ({
-    ...wanted, at: Date.now(), earlier: [...without(earlier, wanted), { ...current, ...NO_TIMER }],
+    ...wanted, usedAt: Date.now(), earlier: [...without(earlier, wanted), ...(isKept ? [withTimerPaused(current)] : [])],
   }));
+  return isKept;
 }
 
 /** @type {(page: string) => Attempt[]} */
@@ -86,7 +119,7 @@ const displacedAttempts = (page) => recordIds("conflict")
 
 /** @type {(page: string, unwanted: Attempt) => void} */
 export function deleteEarlierAttempt(page, unwanted) {
-  updateRecord("mock", page, (/** @type {{earlier?: object[]}} */ { earlier }) => ({ at: Date.now(), earlier: without(earlier, unwanted) }));
+  updateRecord("mock", page, (/** @type {{earlier?: object[]}} */ { earlier }) => ({ earlier: without(earlier, unwanted) }));
   const others = [readAttempt(page), ...earlierAttempts(page)];
   // A merge can leave two versions of one attempt, which share their rows.
   if ([...others, ...displacedAttempts(page)].some(({ attempt }) => attempt === unwanted.attempt)) return;

@@ -12,7 +12,7 @@ export const written = (text) => (text.trim() ? [paragraph("mock-written", text)
 /**
  * @param {import("./content.js").Content} content
  * @param {() => void} onDelete
- * @param {() => void} onContinue
+ * @param {(isLastKept: boolean) => void} onContinue
  */
 export function createEarlierAttempts(content, onDelete, onContinue) {
   const element = box("mock-earlier");
@@ -31,7 +31,7 @@ export function createEarlierAttempts(content, onDelete, onContinue) {
       deleteEarlierAttempt(content.page, attempt);
       onDelete();
     }
-    const resume = attempt.scored ? "" : button("Continue this attempt", () => [continueAttempt(content.page, attempt), onContinue()]);
+    const resume = button(`${attempt.scored ? "Open" : "Continue"} this attempt`, () => onContinue(continueAttempt(content.page, attempt)));
     return make("details", {}, make("summary", {}, `Attempt ${index + 1}${date}: ${result}`), box("wb-section",
       ...written(notes), ...rows.map(rowSummary),
       ...followUps.flatMap(({ question, answer }) => [paragraph("wb-task", question), ...written(answer)]),
@@ -42,7 +42,7 @@ export function createEarlierAttempts(content, onDelete, onContinue) {
   function render() {
     const attempts = earlierAttempts(content.page);
     // Drawing them again would close the one that the reader has open.
-    const state = JSON.stringify(attempts.map((attempt) => transcriptOf(content, attempt)));
+    const state = JSON.stringify(attempts.map((attempt) => [attempt, transcriptOf(content, attempt)]));
     if (state === shown) return;
     shown = state;
     element.replaceChildren(...(attempts.length ? [box("wb-section mock-step", paragraph("wb-title", "Your earlier attempts"))] : []), ...attempts.map(attemptFold));

@@ -100,6 +100,18 @@ def test_a_sitting_that_an_import_put_aside_can_be_finished(device):
         assert list(sheets(each).items()) == [("laptop", ["laptop"]), ("", ["phone"])]
 
 
+def test_a_scored_attempt_can_be_opened_again(device):
+    student = device()
+    fill_in(student.page, "laptop")
+    score(student)
+    press(student.page, "Retake the interview")
+
+    on_the_earlier_attempt(student, "Open this attempt")
+
+    expect(student.page.locator(".mock")).to_have_attribute("data-scored", "true")
+    assert sheets(student) == {"laptop": ["laptop"]}
+
+
 def test_a_restored_version_of_one_sitting_has_its_own_copy_of_the_sheet(device):
     laptop, phone = device(), device()
     fill_in(laptop.page, "laptop")

@@ -7,8 +7,9 @@
 
 import { FOLDER, isStorageRefused, readStored, writeStored } from "../../../browser/scripts/storage.js";
 import { stamp, updateRecord } from "../../../browser/scripts/store.js";
+import { canonical } from "./canonical.js";
 import { fingerprint } from "./lineage.js";
-import { canonical, logName } from "./merge.js";
+import { logName } from "./merge.js";
 import { mockOf, nameSittings } from "./mock-sittings.js";
 import { SYNC_KEY, collectProgress, mergeProgress, parseAnyKind, recordKey } from "./progress-file.js";
 

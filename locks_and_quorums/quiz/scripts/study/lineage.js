@@ -2,7 +2,7 @@
 // them, so the browser they came from can tell a later edit from a competing one.
 
 import { readStored } from "../../../browser/scripts/storage.js";
-import { canonical } from "./merge.js";
+import { canonical } from "./canonical.js";
 
 export const LINEAGE_KEY = "imported-versions";
 

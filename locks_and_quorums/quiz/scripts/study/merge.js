@@ -1,11 +1,7 @@
 // Combines two versions of a record without losing anything from either.
 
-// JSON with sorted keys, for comparing values.
-export function canonical(value) {
-  if (Array.isArray(value)) return `[${value.map(canonical)}]`;
-  if (typeof value !== "object" || value === null) return JSON.stringify(value);
-  return `{${Object.keys(value).sort().map((key) => `${JSON.stringify(key)}:${canonical(value[key])}`)}}`;
-}
+import { canonical } from "./canonical.js";
+import { combineMocks } from "./mock-merge.js";
 
 // For each kind that has a log: its field, and what makes two entries the same.
 const LOGS = new Map([
@@ -60,51 +56,13 @@ function combineQuizzes(newer, older) {
   return { record, ungraded: isExam && main.finished && !other.finished ? record.answers.filter((each) => !main.answers.includes(each)) : [] };
 }
 
-/** @typedef {{at: number | null, attempt?: string | null, earlier?: MockAttempt[] | null} & Record<string, unknown>} MockAttempt */
-
-/** @type {(one: MockAttempt) => (other: MockAttempt) => boolean} */
-const isVersionOf = (one) => (other) => (one.attempt ?? "") === (other.attempt ?? "");
-/** @type {(record: MockAttempt) => MockAttempt[]} */
-export const attemptsOf = ({ earlier, ...current }) => [current, ...(earlier ?? [])];
-/** @type {(record: any, version: any) => boolean} */
-export const hasAttempt = (record, version) => attemptsOf(record).some((each) => canonical(each) === canonical(version));
-
-/**
- * A score is never replaced, so an unscored version of a scored attempt goes on as a retake.
- * @type {(chosen: MockAttempt, record: MockAttempt) => MockAttempt}
- */
-export function asChosenAttempt(chosen, record) {
-  const isRetake = !chosen.scored && attemptsOf(record).filter(isVersionOf(chosen)).some(({ scored }) => scored);
-  return isRetake ? { ...chosen, attempt: `${chosen.attempt ?? ""}-${chosen.at}` } : chosen;
-}
-
-/**
- * Joins two copies of a mock interview, attempt by attempt. Where both have one attempt, the
- * scored or else the later version stays, and the other is displaced.
- * @type {(winner: MockAttempt, loser: MockAttempt) => {record: MockAttempt, displaced?: MockAttempt}}
- */
-function combineMocks({ earlier: winners, ...winner }, { earlier: losers, ...loser }) {
-  /** @type {(version: MockAttempt) => string} */
-  const work = (version) => canonical(Object.fromEntries(Object.entries({ ...version, at: null, deadline: null, paused: null }).filter(([, value]) => !isUnset(value))));
-  const others = [loser, ...(winners ?? []), ...(losers ?? [])].sort((one, other) => changedAt(other) - changedAt(one));
-  const versions = [winner, ...others].filter((each, index, list) => list.findIndex((other) => work(other) === work(each)) === index).sort((one, other) => Number(!one.scored) - Number(!other.scored));
-  // A device that hasn't heard of a retake doesn't reopen the attempt before it.
-  const isRetaken = losers?.some(isVersionOf(winner)) && !winners?.some(isVersionOf(loser));
-  const current = versions.find(isVersionOf(isRetaken ? loser : winner));
-  // Only one version can be displaced, so any others stay among the earlier attempts.
-  const outdated = versions.filter((each) => versions.find(isVersionOf(each)) !== each);
-  const displaced = outdated.find(isVersionOf(current)) ?? outdated[0];
-  const earlier = versions.filter((each) => each !== current && each !== displaced).sort((one, other) => changedAt(one) - changedAt(other));
-  const isInUse = displaced && work({ ...displaced, attempt: current.attempt }) === work(current);
-  return { record: { ...current, at: winner.at, ...((earlier.length || winners) && { earlier }) }, displaced: isInUse ? undefined : displaced };
-}
-
 // Returns { record, displaced }. Logs are joined, and other fields come from `winner`.
-// `displaced` is `loser` if it has something that the result couldn't hold.
-export function combine(kind, winner, loser) {
+// `displaced` is `loser` if it has something that the result couldn't hold. A mock interview
+// has a list of `rivals` instead, and no winner.
+export function combine(kind, winner, loser, hasRows) {
   if (canonical(undated(winner)) === canonical(undated(loser))) return { record: winner };
   if (kind === "quiz") return combineQuizzes(winner, loser);
-  if (kind === "mock") return combineMocks(winner, loser);
+  if (kind === "mock") return combineMocks(winner, loser, hasRows);
   if (!LOGS.has(kind)) return { record: winner, displaced: loser };
   const [log, identify] = LOGS.get(kind);
   const absorbed = ["at", log];
@@ -124,6 +82,6 @@ export function combine(kind, winner, loser) {
 /** @type {(record: unknown, other: unknown) => boolean} */
 export const isNewer = (record, other) => changedAt(record) > changedAt(other);
 
-export function mergeRecords(kind, local, imported) {
-  return isNewer(imported, local) ? combine(kind, imported, local) : combine(kind, local, imported);
+export function mergeRecords(kind, local, imported, hasRows) {
+  return isNewer(imported, local) ? combine(kind, imported, local, hasRows) : combine(kind, local, imported, hasRows);
 }

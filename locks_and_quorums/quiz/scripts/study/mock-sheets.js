@@ -14,6 +14,27 @@ export function ownerOf(row) {
   return { page, attempt };
 }
 
+const ROW_TEXTS = [
+  "operation",
+  "invariant",
+  "level",
+  "reason",
+  "technology",
+  "tradeoff",
+];
+
+/**
+ * Returns a test of whether any of these entries is an operation of an attempt.
+ * @type {(page: string, entries: Entry[]) => (attempt: {attempt?: string | null}) => boolean}
+ */
+export const hasRowsAmong = (page, entries) => (attempt) =>
+  entries.some(
+    ({ kind, record }) =>
+      kind === "checklist" &&
+      record.sheet === sheetName(page, attempt) &&
+      ROW_TEXTS.some((name) => record[name]),
+  );
+
 /**
  * Returns a row's copy for another attempt. Every browser gives it the same id.
  * @type {(id: string, row: any, attempt: string | null) => [string, any]}

@@ -2,8 +2,8 @@
 // two browsers' sittings for versions of one. This names them beforehand, and their rows.
 
 import { fingerprint } from "./lineage.js";
-import { attemptsOf } from "./merge.js";
 import { ownerOf, sheetName } from "./mock-sheets.js";
+import { attemptsOf, haveOneOrigin, isWritten } from "./mock-versions.js";
 
 /**
  * @typedef {import("./mock-sheets.js").Entry} Entry
@@ -28,15 +28,22 @@ function sittingsIn(entries) {
     .filter(({ kind }) => kind === "checklist")
     .sort((one, other) => one.record.order - other.record.order);
   const owners = [...versions, ...rows.map((row) => ownerOf(row.record))];
-  return [...new Set(owners.map(({ attempt }) => attempt || null))].map((attempt) => ({
-    attempt,
-    versions: versions.filter((each) => (each.attempt || null) === attempt),
-    rows: rows.filter((row) => ownerOf(row.record).attempt === attempt),
-  }));
+  const sittings = [...new Set(owners.map(({ attempt }) => attempt || null))].map(
+    (attempt) => ({
+      attempt,
+      versions: versions.filter((each) => (each.attempt || null) === attempt),
+      rows: rows.filter((row) => ownerOf(row.record).attempt === attempt),
+    }),
+  );
+  // Without any work, an attempt has no id yet, and needs none.
+  return sittings.filter(
+    (each) => each.attempt || each.rows.length || each.versions.some(isWritten),
+  );
 }
 
 /** @type {(draft: any, later: any) => boolean} */
 function ledTo(draft, later) {
+  if (haveOneOrigin(draft, later)) return true;
   if (draft.scored)
     return (draft.scoredAt ?? draft.at) === (later.scoredAt ?? later.at);
   /** @type {(version: any) => Record<string, string>} */
@@ -53,7 +60,7 @@ const isDraftOf = (one, other) =>
 
 /**
  * Rows have random ids, so one in common settles it. A sitting without rows is known only by
- * its text. In doubt, two attempts lose nothing.
+ * its edits or its text. In doubt, two attempts lose nothing.
  * @type {(sitting: Sitting, others: Sitting[]) => Sitting | undefined}
  */
 function counterpart(sitting, others) {

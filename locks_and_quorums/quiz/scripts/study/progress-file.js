@@ -4,12 +4,15 @@
 import { withCurrentNames } from "../../../browser/scripts/renames.js";
 import { isStorageRefused, readStored, storedKeys, writeStored } from "../../../browser/scripts/storage.js";
 import { isKnownKind, parseRecord, readRecord, recordIds, stamp } from "../../../browser/scripts/store.js";
+import { canonical } from "./canonical.js";
 import { CORRECTIONS_KEY } from "./clock.js";
 import { currentDay, isoDay } from "./days.js";
 import { LINEAGE_KEY, fingerprint, fingerprintsIn, importedVersions } from "./lineage.js";
-import { asChosenAttempt, canonical, combine, hasAttempt, isNewer, mergeRecords } from "./merge.js";
-import { copyOfRow, sheetName } from "./mock-sheets.js";
+import { combine, isNewer, mergeRecords } from "./merge.js";
+import { asChosenAttempt, hasVersion } from "./mock-merge.js";
+import { copyOfRow, hasRowsAmong, sheetName } from "./mock-sheets.js";
 import { mockOf, nameSittings } from "./mock-sittings.js";
+import { attemptsOf } from "./mock-versions.js";
 import { quizEvent } from "./quiz-state.js";
 import { settingProblem } from "./setting-values.js";
 import { byId, el } from "./ui.js";
@@ -140,7 +143,8 @@ function planImport({ records, raw, basedOn }, pages = records.map(mockOf)) {
   const read = (key) => writes.get(key) ?? readStored(key);
   const counts = { added: 0, merged: 0, conflicts: 0, skipped: [] };
   const isAncestor = (key) => ancestors.has(fingerprint(key, parseRecord("mock", readStored(key)).record));
-  const [renamed, incoming] = nameSittings(pages.some(Boolean) ? collectProgress().records : [], records, pages, (page) => isAncestor(recordKey("mock", page)));
+  const own = records.some(mockOf) ? collectProgress().records : [];
+  const [renamed, incoming] = nameSittings(own, records, pages, (page) => isAncestor(recordKey("mock", page)));
   for (const { kind, id, record } of renamed) write(kind, id, record);
   const kept = new Set(savedConflicts().map(({ slot }) => canonical(JSON.parse(read(recordKey("conflict", slot))))));
 
@@ -174,12 +178,12 @@ function planImport({ records, raw, basedOn }, pages = records.map(mockOf)) {
       continue;
     }
     const { record: local } = parseAnyKind(kind, read(key));
-    const merged = local === null ? { record: imported } : mergeRecords(kind, local, imported);
-    const { record, displaced } = merged;
+    const merged = local === null ? { record: imported } : mergeRecords(kind, local, imported, kind === "mock" && hasRowsAmong(id, [...own, ...renamed, ...incoming]));
+    const { record, displaced, rivals = displaced === undefined ? [] : [displaced] } = merged;
     // The other browser started from this version, so it is superseded and not in conflict.
     // That isn't so for a mock interview's attempt which that browser still has.
-    const isSuperseded = () => isNewer(imported, local) && ancestors.has(fingerprint(key, local)) && !hasAttempt(imported, displaced);
-    if (displaced !== undefined && !isSuperseded()) keepConflict({ kind, id, record: displaced });
+    const isSuperseded = (rival) => isNewer(imported, local) && ancestors.has(fingerprint(key, local)) && !(kind === "mock" && hasVersion(attemptsOf(imported), rival));
+    for (const rival of rivals) if (!isSuperseded(rival)) keepConflict({ kind, id, record: rival });
     if (canonical(record) === canonical(local)) continue;
     if (kind === "quiz") quizzes.set(id, merged);
     if (!ALWAYS_MERGED.includes(kind) && (local === null || isNewer(imported, local))) lineage.add(fingerprint(key, imported));
@@ -223,16 +227,18 @@ function planSheetCopy(writes, page, version, { attempt }) {
 // a quiz, which are joined instead.
 export function restoreConflict({ slot, kind, id, record: wanted }) {
   const { record: current } = parseAnyKind(kind, readStored(recordKey(kind, id)));
-  const restored = kind === "mock" && current ? asChosenAttempt(wanted, current) : wanted;
-  const merged = combine(kind, restored, current ?? wanted);
-  const { record, displaced } = merged;
+  const isMock = kind === "mock" && current;
+  const restored = isMock ? asChosenAttempt(wanted, current, stamp()) : wanted;
+  const merged = combine(kind, restored, current ?? wanted, isMock && hasRowsAmong(id, collectProgress().records));
+  const { record, displaced, rivals = displaced === undefined ? [] : [displaced] } = merged;
   // The new time keeps the next import from reversing the reader's choice.
-  const chosen = record.constructor === Object ? { ...record, at: Date.now() } : record;
+  const chosen = record.constructor === Object && !isMock ? { ...record, at: Date.now() } : record;
   const writes = new Map([
-    [recordKey("conflict", slot), displaced === undefined ? null : JSON.stringify({ kind, id, record: displaced })],
+    [recordKey("conflict", slot), null],
+    ...rivals.map((rival, index) => [recordKey("conflict", index ? stamp().id : slot), JSON.stringify({ kind, id, record: rival })]),
     [recordKey(kind, id), JSON.stringify(chosen)],
   ]);
   planGrading(writes, id, merged);
-  if (restored !== wanted) planSheetCopy(writes, id, wanted, restored);
+  if (isMock && restored.attempt !== wanted.attempt) planSheetCopy(writes, id, wanted, restored);
   writeAll(writes);
 }
