@@ -1,5 +1,6 @@
 // Links that carry a cell's code: "#edit=" and base64url of { cell, code, moves }. A link also
-// has the other edited cells that run with it, by identity (`others`), and a model's version (`model`).
+// has a model's version (`model`), and other edited cells by identity (`others`). Those are all
+// that its result depends on if it is `complete`, and otherwise those of its model.
 
 import { currentName } from "./renames.js";
 import { loadMigration } from "./upgrade.js";
@@ -9,8 +10,8 @@ const PREFIX = "#edit=";
 const MAX_LENGTH = 30_000;
 
 // Returns the fragment, or null if it would be too long.
-export function linkToCode({ cell, code, moves, model, others }) {
-  const bytes = new TextEncoder().encode(JSON.stringify({ cell, code, ...(moves && { moves }), model, others }));
+export function linkToCode({ cell, code, moves, model, others, complete }) {
+  const bytes = new TextEncoder().encode(JSON.stringify({ cell, code, ...(moves && { moves }), model, others, complete }));
   const base64 = btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(""));
   const hash = PREFIX + base64.replace(/\+/g, "-").replace(/\//g, "_").replace(/=+$/, "");
   return hash.length > MAX_LENGTH ? null : hash;
@@ -27,10 +28,10 @@ function decodeLink(hash) {
   }
 }
 
-// Resolves to { cell, code, moves, model, others }, or to null for a damaged link. An old
-// link has the cell's position (`number`) instead of its identity.
+// Resolves to { cell, code, moves, model, others, complete }, or to null for a damaged link.
+// An old link has the cell's position (`number`) instead of its identity.
 export async function readCodeLink(hash, page) {
-  const { cell, number, code, moves, model, others } = decodeLink(hash) ?? {};
+  const { cell, number, code, moves, model, others, complete } = decodeLink(hash) ?? {};
   const edits = Object.entries(others ?? {});
   if (typeof (others ?? {}) !== "object" || edits.some(([, text]) => typeof text !== "string")) return null;
   if (typeof code !== "string" || !(typeof cell === "string" || Number.isInteger(number))) return null;
@@ -39,6 +40,7 @@ export async function readCodeLink(hash, page) {
     code,
     moves: typeof moves === "string" ? moves : "",
     model,
+    complete,
     others: others && Object.fromEntries(edits.map(([id, text]) => [currentName(id), text])),
   };
 }

@@ -12,7 +12,7 @@ from ..pressing import expect_in_view
 pytestmark = NEEDS_RUNNER
 
 PAGE = "book/own-experiments.html"
-MODEL, SAMPLE, PICTURE = range(3)
+MODEL, SAMPLE, PICTURE, SEARCH = range(4)
 LABEL = "without your edits"
 
 
@@ -84,6 +84,52 @@ def test_a_link_carries_the_edits_above_its_cell(visit):
     expect(recipient.cell(SAMPLE).locator(".run-notice")).to_contain_text("len(")
 
 
+def saved_edits(notebook):
+    return notebook.page.locator("[data-run]").evaluate_all(
+        "(all) => all.flatMap((cell, n) => (cell.matches('[data-edited]') ? n : []))"
+    )
+
+
+def test_a_link_carries_and_resets_only_what_its_result_depends_on(visit):
+    sender, recipient = visit(), visit()
+    sender.edit(PICTURE, "picture(", "# the sender's\npicture(")
+    sender.edit(SEARCH, "n=3", "n=4")
+    recipient.edit(MODEL, "w=2, r=2", "w=3, r=3")
+    recipient.edit(SAMPLE, "runs=2000", "runs=200")
+
+    recipient.page.goto(sender.link(SEARCH))
+    offer = recipient.page.locator(".run-notice")
+    expect(offer).to_contain_text("It replaces your own edits in cell 1,")
+    recipient.button("Use this code").click()
+    recipient.page.wait_for_url(lambda url: "#" not in url)
+
+    assert saved_edits(recipient) == [SAMPLE, SEARCH]
+
+
+def test_a_link_from_an_earlier_release_resets_no_cell_above(visit):
+    notebook = visit()
+    notebook.edit(MODEL, "w=2, r=2", "w=3, r=3")
+    cell = notebook.cell(SAMPLE).get_attribute("data-cell")
+    link = notebook.page.evaluate(
+        "(cell) => savedWork.linkToCode({ cell, code: 'cluster()', others: {} })", cell
+    )
+    notebook.page.goto(notebook.page.url + link)
+    notebook.button("Use this code").click()
+    notebook.page.wait_for_url(lambda url: "#" not in url)
+
+    assert saved_edits(notebook) == [MODEL, SAMPLE]
+
+
+def test_only_outputs_that_depend_on_an_edit_are_labeled(visit):
+    notebook = visit()
+    notebook.edit(SAMPLE, "runs=2000", "runs=200")
+
+    expect(notebook.cell(PICTURE)).to_contain_text(LABEL)
+    expect(notebook.cell(SEARCH)).not_to_contain_text(LABEL)
+    notebook.edit(PICTURE, "picture(", "cluster = None\npicture(")
+    expect(notebook.cell(SEARCH)).to_contain_text(LABEL)
+
+
 @pytest.mark.parametrize(("width", "height"), [(360, 640), (800, 600), (1280, 650)])
 def test_a_links_offer_is_in_view(visit, server, width, height):
     sender = visit(f"{server}/book/distributed-locks.html")
@@ -132,6 +178,23 @@ def test_the_verdict_is_about_the_run_that_is_drawn(visit):
 
     expect(result.locator(".run-text")).to_have_text("True False")
     expect(result.locator("figcaption")).to_contain_text("Ann read her own write")
+
+
+def test_the_verdict_is_that_of_the_readers_measure(visit):
+    notebook = visit()
+    notebook.edit(MODEL, '{"stale": version < 1, "ms": now()}', "version, now()")
+    columns = '{"stale": True, "ms": world.results["Ann"][1]}'
+    notebook.edit(SAMPLE, 'world.results["Ann"]', columns)
+
+    caption = notebook.run(PICTURE).locator("figcaption")
+    expect(caption).to_contain_text("missed her own write")
+
+    crash = 'faults=[Crash(f"r{n}", at=0) for n in range(1, 5)], seed='
+    code = notebook.cell(PICTURE).locator(".cell_input pre").text_content()
+    edited = code.replace("import run", "import Crash, run").replace("seed=", crash)
+    notebook.edit(PICTURE, code.removesuffix("\n"), edited)
+    notebook.cell(PICTURE).locator(".run-go").click()
+    expect(caption).to_contain_text("proves nothing")
 
 
 def test_discarding_a_links_code_keeps_the_draft_that_it_replaced(visit):

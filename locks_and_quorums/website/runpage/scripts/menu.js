@@ -16,7 +16,7 @@ export const menu = {
     this.more = more;
     if (more.querySelector("[data-asks]")) return; // the reader is about to answer
     const items = discards(this);
-    if (this.program.some((cell) => cell.isEdited)) items.push(button("Copy a link to my code", () => this.copyLink()));
+    if (this.linkedCells().some((cell) => cell.isEdited)) items.push(button("Copy a link to my code", () => this.copyLink()));
     const list = make("ul", {}, ...items.map((item) => make("li", {}, item)));
     more.querySelector("ul")?.remove(); // the summary stays, because it may have the focus
     more.append(list);

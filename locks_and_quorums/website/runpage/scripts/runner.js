@@ -55,6 +55,6 @@ class Page {
     const codes = new Map([...Object.entries(link.others ?? {}), [link.cell, link.code]]);
     const edits = new Map(this.cells.filter(({ id }) => codes.has(id)).map((cell) => [cell, codes.get(cell.id)]));
     const cells = [...edits.keys()];
-    return (cells.find(({ id }) => id === link.cell) ?? cells.at(-1))?.offer(edits, link);
+    return (cells.find(({ id }) => id === link.cell) ?? cells[0])?.offer(edits, link);
   }
 }
