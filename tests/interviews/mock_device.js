@@ -55,5 +55,6 @@ export const mockDevice = {
   file: () => JSON.parse(JSON.stringify(collectProgress())),
   take: (file) => mergeProgress(file),
   attempts: () => [readAttempt(MOCK), ...earlierAttempts(MOCK)].map(withRows),
-  conflicts: () => savedConflicts().map((/** @type {any} */ each) => each.record),
+  conflicts: () =>
+    savedConflicts().map((/** @type {any} */ each) => withRows(each.record)),
 };

@@ -130,7 +130,7 @@ RANDOM_WORK = """
 const pick = (list) => list[Math.floor(Math.random() * list.length)];
 // Each word that is written, as "ATTEMPT WORD".
 const held = (each) => new Set([...each.attempts(), ...each.conflicts()].flatMap(
-  ({ attempt, notes, rows = [] }) => [...(notes ?? "").split(" "), ...rows]
+  ({ attempt, notes, rows }) => [...(notes ?? "").split(" "), ...rows]
     .filter(Boolean).map((word) => `${attempt} ${word}`)));
 let imports = 0;
 for (let round = 0; round < 40; round++) {

@@ -2,7 +2,7 @@
 
 import { readRecord, recordIds, removeRecord, stamp, updateRecord } from "../../browser/scripts/store.js";
 import { copyOfRow, ownerOf, sheetName } from "../../quiz/scripts/study/mock-sheets.js";
-import { editOf, isWritten, workIn } from "../../quiz/scripts/study/mock-versions.js";
+import { editOf, isWritten, writtenWork } from "../../quiz/scripts/study/mock-versions.js";
 import { rowsOfSheet } from "../../workbench/scripts/sheet.js";
 
 /**
@@ -66,7 +66,7 @@ const storeAttempt = (page, fields) => updateRecord("mock", page, (/** @type {ob
 /** @type {(page: string, fields: Partial<Attempt>) => boolean} */
 export function saveAttempt(page, fields) {
   const attempt = readAttempt(page);
-  const isEdit = workIn({ ...attempt, ...fields }) !== workIn(attempt);
+  const isEdit = writtenWork({ ...attempt, ...fields }) !== writtenWork(attempt);
   return storeAttempt(page, { ...fields, ...(isEdit ? nextEdit(page, attempt) : { usedAt: Date.now() }) });
 }
 

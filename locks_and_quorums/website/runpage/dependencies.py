@@ -40,6 +40,7 @@ class Names:
         used: set[int] = set()
         own = _bound(statements)
         for statement in statements:
+            code: list[ast.stmt]
             if isinstance(statement, DEFINITIONS):  # its body runs later
                 code, mutated = [statement], set()
                 read = _free(statement) - own | _union(map(_free, _header(statement)))

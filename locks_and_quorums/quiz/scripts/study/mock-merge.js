@@ -7,7 +7,7 @@ import {
   isWritten,
   lastUse,
   supersedes,
-  workIn,
+  writtenWork,
 } from "./mock-versions.js";
 
 /** @typedef {import("./mock-versions.js").Version} Version */
@@ -23,7 +23,7 @@ const retakeId = (version) => `${attemptId(version)}-${version.at}`;
 export const hasVersion = (attempts, version) =>
   attempts
     .filter(isVersionOf(version))
-    .some((each) => workIn(each) === workIn(version));
+    .some((each) => writtenWork(each) === writtenWork(version));
 
 /** @type {(one: Version, other: Version) => number} */
 const latestFirst = (one, other) =>

@@ -24,14 +24,14 @@ const filledIn = (fields) =>
  * Returns what the reader wrote or scored. Opening a question or using the timer isn't work.
  * @type {(version: Version) => string}
  */
-export function workIn(version) {
+export function writtenWork(version) {
   const fields = filledIn({ ...version, answers: filledIn(version.answers ?? {}) });
   for (const name of [...NOT_WORK, "earlier"]) delete fields[name];
   return canonical(fields);
 }
 
 /** @type {(version: Version) => boolean} The sheet's rows are stored apart. */
-export const isWritten = (version) => workIn(version) !== "{}";
+export const isWritten = (version) => writtenWork(version) !== "{}";
 
 /** @type {(version: Version) => number} */
 export const lastUse = ({ at, usedAt }) => Math.max(at ?? 0, usedAt ?? 0);
@@ -43,7 +43,7 @@ export const lastUse = ({ at, usedAt }) => Math.max(at ?? 0, usedAt ?? 0);
 function editsOf(version) {
   const edits = version.edits ?? {};
   if (Object.values(edits).includes(version.at)) return edits;
-  return { ...edits, [fingerprint("mock", [version.at, workIn(version)])]: 0 };
+  return { ...edits, [fingerprint("mock", [version.at, writtenWork(version)])]: 0 };
 }
 
 /** @type {(later: Version, version: Version) => boolean} */
