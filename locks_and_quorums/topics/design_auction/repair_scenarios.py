@@ -121,10 +121,10 @@ def scenarios(bid: Handler, close: Handler) -> list[Design]:
             setting=f"{LEADER} leads at {OPENING_PRICE}, and the auction "
             f"{'is about to end' if faults else when}.",
             always={
-                "an announced winner never changes": unless(audit.changed_winners),
                 "`close` returns `None` before the end, and the winner after it": (
                     unless(audit.wrong_closings)
                 ),
+                "an announced winner never changes": unless(audit.changed_winners),
                 "the end stays where it is": unless(audit.moved_ends),
                 "`bid` accepts a bid that's in time and beats the price": unless(
                     audit.early_rejections

@@ -30,9 +30,9 @@ class Room:
         )
         self.run = Traffic({"db": db, "redis": Redis({f"seq:{ROOM}": history})})
 
-    def say(self, sender: str, key: str) -> None:
+    def say(self, sender: str, key: str, body: str = "") -> None:
         """Send a new message."""
-        message = Message(ROOM, sender, key, f"Message {len(self.seqs) + 1}")
+        message = Message(ROOM, sender, key, body or f"Message {len(self.seqs) + 1}")
         reply = self.run.send(request(self._send, *message))
         last = max(self.seqs.values())
         if not isinstance(reply, int) or reply <= last:
@@ -65,6 +65,10 @@ def send_traffic(send: Handler) -> None:
         room.repeat(*room.seqs, *room.seqs)
         room.compare()
     early = [*room.seqs]
+    room.run.setting = "Different messages look alike once their fields are joined."
+    for mark in "", *":|/-_.,# ":
+        room.say("Ann", f"a{mark}b", f"c{mark}d")
+        room.say("Ann", f"a{mark}b{mark}c", "d")
     room.run.setting = f"Ann sends {LONG_IN_SQL} more messages."
     for number in range(LONG_IN_SQL):
         room.say("Ann", f"n{number}")

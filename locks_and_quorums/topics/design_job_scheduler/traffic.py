@@ -103,7 +103,7 @@ def _drain(
         reply = run.send(claim)
         excuses -= reply is None
         if reply not in left and (reply is not None or excuses < 0):
-            fact = f"`claim` returned {brief(reply)}, with {len(left)} runs due."
+            fact = f"`claim` returned {brief(reply)}, but run {min(left)[0]} is due."
             run.require(requirement, fact)
         left.discard(reply)
     for _ in range(POISONED):
@@ -115,12 +115,15 @@ def backlog_traffic(scheduler: Scheduler) -> None:
     poisoned, healthy = range(POISONED), range(POISONED, POISONED + BACKLOG)
     later = healthy.stop
     due = {id: OVERDUE + id for id in range(later)} | {later: 100}
+    for id in poisoned[0], healthy[0]:  # no run is too old to be due
+        due[id] -= 10 * YEAR
     run = Traffic({"db": Runs(due, dict.fromkeys(poisoned, MAX_ATTEMPTS))})
 
     drain = partial(_drain, run, scheduler.claim)
 
     run.setting = (
-        f"{POISONED} runs are out of attempts, and {BACKLOG} more are due after them."
+        f"{POISONED} runs are out of attempts, and {BACKLOG} more are due, "
+        "one of them for years."
     )
     drain(healthy, 1, DUE)
     _compare(run, dict.fromkeys(poisoned, ("dead", None)), LIMIT)

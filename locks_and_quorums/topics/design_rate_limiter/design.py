@@ -101,10 +101,11 @@ def api_requests(allow: Handler) -> Iterator[Design]:
     yield _api(
         both, setting, faults=["timeout"], always=within, available={"allow": ["redis"]}
     )
+    yield from _after_the_limit(allow)
     # Without a separator, the last two would share a counter.
     calls = [("k1", 8, 10)] * 11 + [("k2", 8, 1), ("k2", 8, 1), ("k2", 9, 1)]
-    calls += [("k1", 19, 1), ("k11", 9, 1)]
-    wanted = [True] * 10 + [False, True, False, True, True, True]
+    calls += [("k2", 8, 1), ("k1", 19, 1), ("k11", 9, 1)]
+    wanted = [True] * 10 + [False, True, False, True, False, True, True]
 
     def wrong_answers(w: World) -> Iterator[str]:
         for at, reply in enumerate(w.replies["Cal"]):
@@ -138,7 +139,6 @@ def api_requests(allow: Handler) -> Iterator[Design]:
     )
     yield _several_counters(allow)
     yield _later_windows(allow)
-    yield from _after_the_limit(allow)
 
 
 def _after_the_limit(allow: Handler) -> Iterator[Design]:
@@ -217,6 +217,17 @@ def login_stores(left: dict[str, int]) -> dict[str, Any]:
     return {"redis": redis, "db": Postgres(schema)}
 
 
+async def send_code(redis: Any, db: Any, login: str, guesses: int) -> None:
+    """Give a login its guesses, as the server that sends a code does."""
+    await db.execute(
+        "INSERT INTO logins VALUES ($1, $2) "
+        "ON CONFLICT (id) DO UPDATE SET guesses = $2",
+        login,
+        guesses,
+    )
+    await redis.set(f"guesses:{login}", guesses)
+
+
 def _logins(left: dict[str, int], clients: dict[str, Any], **options: Any) -> Design:
     stores = login_stores(left)
     return Design(stores, clients, must_catch={"may_guess": [*stores]}, **options)
@@ -273,6 +284,22 @@ def guesses(may_guess: Handler) -> Iterator[Design]:
             "every guess is allowed": explained(lambda w: _allowed(w) == 10, got)
         },
         setting="login-9 has 10 guesses left. Ann tries one code while Bob tries nine.",
+    )
+    yield _logins(
+        {"login-9": 0},
+        {
+            "Ann": first,
+            "Server": request(send_code, "login-9", 2),
+            "Bob": [first.after("Ann", "Server"), first, first],
+        },
+        faults=(),
+        progress={
+            "a new code gets exactly its guesses": explained(
+                lambda w: _allowed(w) == 2, got
+            )
+        },
+        setting="login-9 has no guesses left. Ann tries a code while a new one is sent "
+        "with 2 guesses, and then Bob tries three.",
     )
     # A fallback to Redis is wrong only if it fails over and `db` is down too.
     faults = ["failover", "expiry", "crash", "timeout", "unreachable"]

@@ -1,13 +1,11 @@
 """Callers who keep going after they've been turned away."""
 
-from typing import Any
-
 from locks_and_quorums.designs import Redis, request
 from locks_and_quorums.designs.facts import brief, never_expiring
 from locks_and_quorums.designs.store import Handler
 from locks_and_quorums.grading.traffic import LONG, LONG_IN_SQL, Traffic
 
-from .design import login_stores
+from .design import login_stores, send_code
 
 EXACT = "each key gets exactly its limit in each window"
 DEFAULT_LIMIT = 100  # as in the brief
@@ -52,17 +50,6 @@ def api_traffic(allow: Handler) -> None:
     for count in 1, 2:
         for number in range(LONG_IN_SQL):
             send(count, f"key-{number}", 14, 1)
-
-
-async def send_code(redis: Any, db: Any, login: str, guesses: int) -> None:
-    """Give a login its guesses, as the server that sends a code does."""
-    await db.execute(
-        "INSERT INTO logins VALUES ($1, $2) "
-        "ON CONFLICT (id) DO UPDATE SET guesses = $2",
-        login,
-        guesses,
-    )
-    await redis.set(f"guesses:{login}", guesses)
 
 
 def guess_traffic(may_guess: Handler) -> None:

@@ -43,6 +43,8 @@ def accept_traffic(accept: Handler) -> None:
     trips = LONG_IN_SQL // 2
     offers = [Offer(n) for n in range(1, 2 * trips + REFUSALS)]
     run = Traffic(ride_stores([Offer(0, expires_at=PAST), *offers]))
+    # An older offer can still be open, so the second trip's ID is below the first's.
+    offers.insert(1 + REFUSALS, offers.pop(0))
     untapped, told = iter(offers), {}
 
     def tap(offer: int, reply: str, requirement: str) -> None:

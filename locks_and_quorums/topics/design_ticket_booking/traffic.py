@@ -71,6 +71,9 @@ def sale_traffic(shop: Shop) -> None:
     expect(ANN, "booked", requirement=CAN_BUY)
     run.setting = "Cal's pending payment for seat B2 is declined, and then Dee pays."
     expect(slow, "pending")
+    if shop.transfers:
+        run.setting += " Her first attempt, while his was pending, was turned away."
+        expect(next_fan._replace(key="k0", card="visa-0"), "taken")
     expect(slow, "pending")
     run.settle()
     expect(slow, "declined")
