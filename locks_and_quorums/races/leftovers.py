@@ -3,11 +3,17 @@
 It's usually the record of a fake, such as a list of the emails that were sent.
 """
 
+import asyncio
+import threading
 from collections import deque
 from collections.abc import Iterator
 from contextlib import suppress
+from datetime import date
+from enum import Enum
 from functools import partial
-from types import CodeType, FunctionType, MethodType
+from numbers import Number
+from queue import Queue, SimpleQueue
+from types import CodeType, FunctionType, MemberDescriptorType, MethodType
 from typing import Any
 from unittest.mock import NonCallableMock
 
@@ -20,7 +26,10 @@ LEFT_OVER = (
 )
 MAX_DEPTH = 6  # of attributes, items and calls, from the invariant
 MAX_ITEMS = 50  # of one collection, after which only its length counts
-PLAIN = bool, int, float, str, bytes, type(None)
+PLAIN = Number, str, bytes, Enum, date, type(None)
+EVENTS = threading.Event, asyncio.Event
+QUEUES = Queue, SimpleQueue, asyncio.Queue
+AN_OBJECT = object()  # which is only told from None, since a client may be replaced
 COLLECTIONS = list, tuple, deque, dict, set
 
 Values = dict[str, object]
@@ -41,8 +50,12 @@ class Leftovers:
         """See what `setup` has left."""
         self._start = _Walk().values_behind(self._invariant)
         self._first = self._start if self._first is None else self._first
-        changed = _changes(self._first, self._start)
-        self._kept = [path for path, _ in changed.items() & self._written.items()]
+        self._kept = [
+            path
+            for path, value in _changes(self._first, self._start).items()
+            if path in self._written
+            and _follows_from(value, self._written[path], self._first[path])
+        ]
 
     def end_run(self) -> None:
         """See what the callers changed. The invariant may keep notes of its own."""
@@ -59,6 +72,23 @@ def _changes(old: Values, new: Values) -> Values:
     return {path: value for path, value in new.items() - old.items() if path in old}
 
 
+def _follows_from(value: Any, written: Any, first: Any) -> bool:
+    """Allow for a `setup` that adds to a record without emptying it."""
+    are_counts = {type(value), type(written), type(first)} == {int}
+    return bool(value == written or (are_counts and first < written < value))
+
+
+def _summary(value: Any) -> object:
+    kind = type(value)
+    if issubclass(kind, COLLECTIONS):
+        return len(value)
+    if issubclass(kind, EVENTS):
+        return value.is_set()
+    if issubclass(kind, QUEUES):
+        return value.qsize()
+    return value if issubclass(kind, PLAIN) and kind.__hash__ else AN_OBJECT
+
+
 class _Walk:
     """Runs no property, and goes by `type`, since a lazy object would load itself."""
 
@@ -71,8 +101,9 @@ class _Walk:
 
         >>> def check(sent):
         ...     return lambda replies: len(sent) == 1
-        >>> _Walk().values_behind(check(["Hello"]))
-        {'sent': 1, 'sent[0]': 'Hello'}
+        >>> values = _Walk().values_behind(check(["Hello"]))
+        >>> values["sent"], values["sent[0]"]
+        (1, 'Hello')
         """
         values: Values = {}
         seen: set[int] = set()
@@ -80,12 +111,12 @@ class _Walk:
         for _ in range(MAX_DEPTH):
             reached, level = level, []
             for path, value in reached:
-                if type(value) in PLAIN:
-                    values[path] = value
-                elif id(value) not in seen:
+                summary = _summary(value)
+                # A library's private object is set up on first use, as a pool is.
+                if summary is not AN_OBJECT or "._" not in path:
+                    values[path] = summary
+                if summary is not value and id(value) not in seen:
                     seen.add(id(value))
-                    if issubclass(type(value), COLLECTIONS):
-                        values[path] = len(value)
                     level += self._parts(path, value)
         return values
 
@@ -93,6 +124,7 @@ class _Walk:
         kind = type(value)
         if kind is FunctionType:
             yield from self._variables(value)
+            yield from self._attributes(path, value)  # such as a spy's
         elif kind is MethodType:
             yield from [(path, value.__func__), (path, value.__self__)]
         elif kind is partial:
@@ -116,6 +148,7 @@ class _Walk:
         yield from ((name, module[name]) for name in names if name in module)
         parameters = code.co_varnames[: code.co_argcount]
         yield from zip(parameters[::-1], defaults[::-1], strict=False)
+        yield from (function.__kwdefaults__ or {}).items()
         for index, name in enumerate(code.co_freevars):
             with suppress(ValueError):  # it has no value yet
                 yield name, (function.__closure__ or ())[index].cell_contents
@@ -129,10 +162,18 @@ class _Walk:
         for name in (self._names | {"__len__"}) & attributes.keys():
             self._names.update(_names_behind(attributes[name]))
         is_a_mock = "mock" in f"{kind.__module__}.{kind.__name__}".lower()
-        takes_all = is_a_mock and not issubclass(kind, NonCallableMock)
+        if issubclass(kind, NonCallableMock):  # on which callers can set any attribute
+            attributes, is_a_mock = dict.fromkeys(self._names) | attributes, False
         for name, member in attributes.items():
-            if name in self._names or (takes_all and not name.startswith("__")):
-                yield f"{path}.{name}", member
+            if name in self._names or (is_a_mock and not name.startswith("__")):
+                yield f"{path}.{name}", _in_its_slot(member, value)
+
+
+def _in_its_slot(member: Any, owner: Any) -> Any:
+    with suppress(AttributeError, TypeError):  # it's empty, or the owner is its class
+        if type(member) is MemberDescriptorType:
+            return member.__get__(owner)
+    return member
 
 
 def _names_behind(member: Any) -> Iterator[str]:

@@ -1,5 +1,6 @@
 """Work out where libpq would connect, before it does."""
 
+import os
 import socket
 from collections.abc import Iterator
 from contextlib import suppress
@@ -23,17 +24,26 @@ def destinations(conninfo: str, **options: Any) -> Iterator[Access | None]:
         given = conninfo_to_dict(conninfo, **named)
     except ProgrammingError:  # which the driver raises too
         return
-    if given.get("service") and not given.keys() >= {"host", "port"}:
-        # Only libpq reads the file that says where a service is.
-        name = f"service={given['service']}"
-        yield Access(f"connect to {name}", access.TO_A_SERVER, name, frozenset([name]))
-        return
-    usual = {each.keyword.decode(): each.val for each in pq.Conninfo.get_defaults()}
+    usual = _defaults(str(given.get("service") or ""))
     hosts, addresses, ports = (
         str(given.get(name, (usual[name] or b"").decode())).split(",") for name in PLACE
     )
     for host, address, port in zip_longest(hosts, addresses, ports):
         yield _server(host, address, (ports[0] if port is None else port) or "5432")
+
+
+def _defaults(service: str) -> dict[str, bytes | None]:
+    """Ask libpq, which looks a service up only if the environment names it."""
+    usual = os.environ.get("PGSERVICE")
+    try:
+        if service:
+            os.environ["PGSERVICE"] = service
+        return {each.keyword.decode(): each.val for each in pq.Conninfo.get_defaults()}
+    finally:
+        if usual is None:
+            os.environ.pop("PGSERVICE", None)
+        else:
+            os.environ["PGSERVICE"] = usual
 
 
 def _server(host: str | None, address: str | None, port: str) -> Access | None:

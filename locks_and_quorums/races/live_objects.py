@@ -5,8 +5,12 @@ import gc
 import os
 import stat
 from collections.abc import Iterator
+from functools import partial
 from importlib import import_module
 from typing import Any
+
+# In a `partial`, a test's fake file system doesn't find these.
+_list, _status = partial(os.listdir, "/dev/fd"), partial(os.fstat)
 
 
 def instances_of(*classes: Any) -> list[Any]:
@@ -19,9 +23,9 @@ def instances_of(*classes: Any) -> list[Any]:
 
 def descriptors(kind: int) -> Iterator[tuple[int, int]]:
     """Yield the open files of a kind, such as sockets, each with its inode."""
-    for number in map(int, os.listdir("/dev/fd")):
+    for number in map(int, _list()):
         try:
-            status = os.fstat(number)
+            status = _status(number)
         except OSError:  # it has been closed since
             continue
         if stat.S_IFMT(status.st_mode) == kind:

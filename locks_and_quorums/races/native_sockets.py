@@ -4,12 +4,13 @@ import os
 import re
 import socket
 import stat
+import sys
 from contextlib import suppress
 from typing import Any
 
 from .access import Access, access_to
 from .live_objects import descriptors, instances_of
-from .ports import OWN_PORTS
+from .ports import LOOPBACK, OWN_PORTS
 
 STDERR, DNS = 2, 53
 # The C library asks these for names and users, and a desktop for its windows.
@@ -69,11 +70,26 @@ class NativeSockets:
 def _access_through(number: int, here: Any, there: Any) -> Access | None:
     if number <= STDERR or (number, _plain(there)) in _of_python:
         return None
+    if _is_the_kernels(_plain(there)):
+        return None
     if not isinstance(there, tuple):
         return None if SYSTEM.search(os.fsdecode(there)) else access_to(there)
     # Netlink, over which the kernel lists its interfaces, has numbers for addresses.
     found = access_to(there) if isinstance(there[0], str) else None
     return found if found and there[1] != DNS and not is_inbound(here[1]) else None
+
+
+def _is_the_kernels(address: Any) -> bool:
+    """Recognize a notebook kernel's connections to itself and to its debugger."""
+    kind = getattr(sys.modules.get("ipykernel.kernelapp"), "IPKernelApp", None)
+    if not (kind and kind.initialized()):
+        return False
+    app = kind.instance()
+    debugger = getattr(getattr(app.kernel, "debugger", None), "debugpy_client", None)
+    if not isinstance(address, tuple):
+        return bool(address == f"{app.ip}-{app.shell_port}")
+    ports = app.shell_port, int(getattr(debugger, "debugpy_port", -1))
+    return address[0] in (*LOOPBACK, app.ip) and address[1] in ports
 
 
 def _plain(address: Any) -> Any:

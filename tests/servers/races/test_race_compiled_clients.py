@@ -11,6 +11,8 @@ import psycopg2
 import pytest
 import redis
 import zmq
+from building import ROOT
+from jupyter_client.manager import run_kernel
 from racing import assert_inconclusive, assert_passes, both
 
 from locks_and_quorums.races import Race
@@ -68,6 +70,8 @@ def test_a_fallback_host_and_the_environment_count_too(
     port = listener.getsockname()[1]
     fallback = re.sub(r"(@[^/]+)", rf"\1,127.0.0.1:{port}", race.postgres_url)
     monkeypatch.setenv("PGHOST", str(tmp_path))
+    monkeypatch.setenv("PGSERVICEFILE", str(services := tmp_path / "services"))
+    services.write_text(f"[ledger]\nhost=127.0.0.1\nport={port}\n")
 
     def check(conninfo):
         callers = calling(cache, lambda: psycopg.connect(conninfo).close())
@@ -75,7 +79,7 @@ def test_a_fallback_host_and_the_environment_count_too(
 
     assert_inconclusive(check(fallback), f":{port}")
     assert_inconclusive(check(""), f"{tmp_path}/.s.PGSQL.")
-    assert_inconclusive(check("service=ledger"), "permit('service=ledger')")
+    assert_inconclusive(check("service=ledger"), f"permit('127.0.0.1:{port}')")
     assert_passes(check(race.postgres_url))
 
 
@@ -161,3 +165,33 @@ def test_a_connection_that_lasts_for_one_call_is_seen(race, cache, listener):
 
     assert_inconclusive(race.check(callers, lambda _: True), "isn't written in Python")
     assert connections(listener) == 1
+
+
+def test_a_test_may_fake_its_file_system(race, cache, monkeypatch):
+    monkeypatch.setattr("os.listdir", lambda _: ["invoice.pdf"])
+
+    assert_passes(race.check(calling(cache, lambda: None), lambda _: True))
+
+
+IN_A_KERNEL = """
+import redis
+from locks_and_quorums.races import Race
+
+with Race() as race, redis.from_url(race.redis_url) as cache:
+    result = race.check({"Ann": lambda: cache.incr("n")}, lambda _: True)
+assert result, result
+"""
+
+
+def test_a_kernels_own_connections_do_not_count(redis_program):
+    debugging = {"initialize": {"adapterID": "python"}, "attach": {}}
+    with run_kernel(cwd=ROOT) as kernel:
+        for number, (command, arguments) in enumerate(debugging.items(), 1):
+            request = {"type": "request", "seq": number, "command": command}
+            request["arguments"] = arguments
+            kernel.control_channel.send(kernel.session.msg("debug_request", request))
+            assert kernel.control_channel.get_msg(timeout=60)["content"]["success"]
+
+        reply = kernel.execute_interactive(IN_A_KERNEL, timeout=60)["content"]
+
+    assert reply["status"] == "ok", reply["evalue"]

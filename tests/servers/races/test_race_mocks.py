@@ -1,7 +1,12 @@
 """What a mock or a fake recorded in one order never decides another."""
 
+import threading
 from collections import UserList
+from dataclasses import dataclass
+from decimal import Decimal
 from functools import partial
+from http import HTTPStatus
+from types import SimpleNamespace
 from unittest.mock import AsyncMock, MagicMock, Mock, call, create_autospec
 
 import pytest
@@ -50,7 +55,6 @@ def test_a_mock_is_restored(race, cache, make):
     send, was_sent = make()
 
     assert_passes(race.check(last_one_sends(cache, send, True), lambda _: was_sent()))
-    assert not was_sent()
     assert_fails(race.check(last_one_sends(cache, send, False), lambda _: was_sent()))
 
 
@@ -61,7 +65,20 @@ def test_a_mock_keeps_the_calls_from_before_the_check(race, cache):
     callers = last_one_sends(cache, send, True)
 
     assert_passes(race.check(callers, lambda _: calls[1:] == [call("shipped")]))
-    send.assert_called_once_with("welcome")
+    assert calls[0] == call("welcome")
+
+
+def test_after_a_check_a_mock_has_the_calls_of_every_run(race, cache):
+    refund, other = Mock(), Mock()
+
+    first = race.check(both(lambda: (cache.incr("n"), refund())), lambda _: True)
+    count = refund.call_count
+    assert race.check(last_one_sends(cache, other, True), lambda _: not refund.called)
+
+    assert refund.call_count == count >= 2 * first.orders
+    refund.reset_mock()
+    assert race.check(last_one_sends(cache, other, True), lambda _: True)
+    refund.assert_not_called()
 
 
 @pytest.mark.parametrize("earlier", [None, [], ["welcome"]])
@@ -78,7 +95,7 @@ def test_djangos_outbox_is_restored(race, cache, monkeypatch, earlier):
 
     assert_passes(race.check(last_one_sends(cache, send, True), was_sent))
     assert_fails(race.check(last_one_sends(cache, send, False), was_sent))
-    assert mail.outbox == (earlier or [])
+    assert mail.outbox.count("shipped") > 2
 
 
 class Mailer:
@@ -117,13 +134,41 @@ def a_bound_method():
     return fake.send, fake.has_sent, fake.__init__, ".count`"
 
 
+def an_attribute(first, later, owner=None):
+    def make():
+        fake = owner() if owner else SimpleNamespace(last=first)
+        reset = partial(setattr, fake, "last", first)
+        send = partial(setattr, fake, "last", later)
+        return lambda _: send(), lambda _: fake.last is later, reset, "`fake.last`"
+
+    return make
+
+
+@dataclass(slots=True)
+class Slotted:
+    last: int = 0
+
+
+def an_event():
+    told = threading.Event()
+    return lambda _: told.set(), lambda _: told.is_set(), told.clear, "`told`"
+
+
 def a_librarys_record():
     calls = UserList()  # which has its list in an attribute, as `responses.calls` does
     return calls.append, lambda _: len(calls) > 0, calls.clear, "`calls.data`"
 
 
 @pytest.mark.parametrize(
-    "make", [a_list, a_flag, an_object, a_bound_method, a_librarys_record]
+    "make",
+    [
+        *(a_list, a_flag, an_object, a_bound_method, an_event, a_librarys_record),
+        an_attribute(Decimal(0), Decimal("9.99")),
+        an_attribute(HTTPStatus.CREATED, HTTPStatus.OK),
+        an_attribute(None, object()),
+        an_attribute(0, 1, Slotted),
+        an_attribute(None, "shipped", Mock),
+    ],
 )
 def test_a_fake_has_to_be_reset(race, cache, make):
     send, was_sent, reset, name = make()
@@ -132,6 +177,17 @@ def test_a_fake_has_to_be_reset(race, cache, make):
     assert_inconclusive(race.check(broken, was_sent), name, "`setup`")
     assert_fails(race.check(broken, was_sent, setup=reset))
     assert_passes(race.check(fixed, was_sent, setup=reset))
+
+
+def test_a_setup_that_only_adds_is_no_reset(race, cache):
+    sent = []
+    callers = last_one_sends(cache, sent.append, False)
+
+    result = race.check(
+        callers, lambda _: "shipped" in sent, setup=lambda: sent.append("welcome")
+    )
+
+    assert_inconclusive(result, "`sent`")
 
 
 def test_notes_that_decide_nothing_need_no_reset(race, cache):
