@@ -9,7 +9,6 @@ import dis
 import re
 import warnings
 from collections.abc import Iterator
-from contextlib import suppress
 from dataclasses import dataclass, field
 from pathlib import Path
 from types import CodeType
@@ -24,11 +23,14 @@ AS_PYTHON = {
     rf"\A\s*%%capture{OPTIONS} +(\w+)": r"\1 = None",
     rf"%%?(?:timeit|time|prun|capture)\b{OPTIONS} *": "",
     r"(?s)\A\s*%%.*": "",  # another language, or an exercise, which shares no names
+    r"(?m)^[ \t]*(?:\?+[\w.]+|[\w.]+\?+)[ \t]*$": "",  # a request for help
     r"(?m)^([ \t]*)%(?:run|pylab)\b.*": r"\1from script import *",
     r"(?m)^([ \t]*(?:[\w, ]+= *)?)(?:!(?!=)|%\w).*": r"\1None",
 }
 EXTENSION = re.compile(r"(?m)^[ \t]*%(?:re)?load_ext +(?:\w+\.)*(\w+)")
 MAGIC = re.compile(r"(?m)^[ \t]*%%?(\w+)")
+WRITTEN_MODULE = re.compile(r"\A\s*%%(?:writefile|file) +(?:-a +)?(\w+)\.py\b")
+DEFINITION = re.compile(r"(?m)^(?:(?:async +)?def +|class +|(?=\w+ *=(?!=)))(\w+)")
 
 
 @dataclass
@@ -50,6 +52,9 @@ def unmet_needs(cells: dict[int, tuple[str, bool]], folder: Path) -> list[str]:
     if len(kept) == len(cells):
         return []
     names = {number: _names_in(code, folder) for number, (code, _) in cells.items()}
+    for number in cells.keys() - kept:
+        earlier = "\n".join(cells[n][0] for n in kept if n < number)
+        names[number].defines -= _existing_parts(names[number].defines, earlier)
     found: dict[tuple[int, int], list[str]] = {}
     pending, seen = sorted(kept), set(kept)
     for number in pending:  # a hidden cell's own needs count too, once it's needed
@@ -61,6 +66,17 @@ def unmet_needs(cells: dict[int, tuple[str, bool]], folder: Path) -> list[str]:
         f"cell {number} needs {', '.join(needed)} from cell {source}"
         for (number, source), needed in sorted(found.items())
     ]
+
+
+def _existing_parts(defined: set[str], code: str) -> set[str]:
+    """Return the settings of modules, and the columns and keys that code mentions."""
+    existing = set()
+    for name in defined:
+        owner, _, part = name.partition(".")
+        is_imported = rf"\bimport\b.*\b{re.escape(owner)}\b"
+        if part and re.search(rf"{is_imported}|(?<!\w){re.escape(part)}(?!\w)", code):
+            existing.add(name)
+    return existing
 
 
 def _sources(
@@ -82,14 +98,18 @@ def _names_in(code: str, folder: Path) -> Names:
     names = Names(set(_modules_and_magics(code, folder)))
     names.reads = {f"%{name}" for name in MAGIC.findall(code)} - names.defines
     # A cell may have a blank for the student to fill in.
-    with warnings.catch_warnings(action="ignore"), suppress(SyntaxError):
-        for statement in _parsed(code).body:
-            _follow(statement, names)
+    try:
+        with warnings.catch_warnings(action="ignore"):
+            for statement in _parsed(code).body:
+                _follow(statement, names)
+    except SyntaxError:
+        names.defines.update(DEFINITION.findall(code))
     return names
 
 
 def _modules_and_magics(code: str, folder: Path) -> Iterator[str]:
     yield from (f"%{name}" for name in EXTENSION.findall(code))
+    yield from (f"import {name}" for name in WRITTEN_MODULE.findall(code))
     for string in STRING.finditer("\n".join(ON_THE_PATH.findall(code))):
         if (added := file_at(folder, string["path"] or "")) != file_at(folder, ""):
             files = added.glob("*")

@@ -46,10 +46,8 @@ def read_submission(student: Student, exercises: Exercises) -> Submission:
     unpacked = {n: e for n, e in student.unreadable.items() if not is_json(n)}
     submission = Submission(unreadable=unpacked)
     submission.unread = unread_notes(student, other_json(student, files, problems))
-    submission.unopened = [
-        *student.unopened,
-        *filter(MAYBE_WORK.search, student.ignored),
-    ]
+    unopened = *student.unopened, *filter(MAYBE_WORK.search, student.ignored)
+    submission.unopened = [n for n in unopened if not exercises.came_with_the_course(n)]
     for file in student.notebooks:
         try:
             cells = _cells(file.path)
@@ -57,8 +55,9 @@ def read_submission(student: Student, exercises: Exercises) -> Submission:
             submission.unreadable[file.name] = error
             continue
         _read_cells(file.name, cells, exercises, submission)
-    for path, script in student.scripts.items():
-        for name in exercises.defined_outside(PurePosixPath(path).name, (), [script]):
+    for path in filter(student.scripts.__contains__, submission.unopened):
+        file_name, script = PurePosixPath(path).name, student.scripts[path]
+        for name in exercises.defined_outside(file_name, (), [script]):
             submission.misplaced.setdefault(name, path)
     submission.unreadable |= problems
     _read_saved_code(files, exercises, submission)

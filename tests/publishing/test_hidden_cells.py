@@ -108,6 +108,7 @@ def needs(folder, *sources):
         ("%run setup.py", "rows", "rows"),
         ("%load_ext sql", "%%sql\nSELECT 1", "%sql"),
         ("import sys; sys.path.append('lib')", "import helper", "import helper"),
+        ("%%writefile shop.py\nx = 1", "import shop", "import shop"),
         ("df['lag'] = 1", "df.plot(y='lag')", "df.lag"),
     ],
 )
@@ -122,6 +123,11 @@ def test_a_cell_that_needs_a_hidden_one_is_found(tmp_path, hidden, visible, name
     [
         ["def solve(): ...", "-def solve(): return 42", "solve()"],
         ["-i = x = 1", "for i in []: print(i)\n[x for x in []], lambda x: x, a.x, 'x'"],
+        ["def solve():\n    # YOUR CODE HERE", "-def solve(): return 42", "solve()"],
+        ["limit = # fill in", "-limit = 3", "limit"],
+        ["import math\nmath.sqrt?", "-import math", "math.pi"],
+        ["import os", "-os.environ['TZ'] = 'UTC'", "os.environ.get('TZ')"],
+        ["df = {'ms': 1.5}", "-df['ms'] = round(df['ms'])", "df['ms']"],
         ["-a = 1", "def f(): return a", "a = 2"],
         ["-a = 1", "class A:\n    a = 2\n    b = a"],
         ["-a = 1", "%%task mine\nprint(a)", "%%bash\na", "a +"],

@@ -149,12 +149,14 @@ def test_every_file_that_is_not_used_is_named(rows, capsys):
     assert "DS_Store" not in printed
 
 
-def test_work_beside_a_wrong_notebook_takes_away_its_zero(rows):
+def test_work_beside_a_wrong_notebook_takes_away_its_zero(rows, monkeypatch):
+    monkeypatch.setattr(Exercises, "data_files", property(lambda _: {"delays.csv.gz"}))
     beside = {
         "ann/answer.py": RIGHT.encode(),
         "bob/final.tar.gz": b"",
         "cal/plot.py": b"def plot(): ...",
         "dee/a.pdf": b"%PDF",
+        "dee/data/delays.csv.gz": b"",
     }
     notebooks = {f"{name[:3]}/a.ipynb": notebook(WRONG) for name in beside}
 
