@@ -86,6 +86,8 @@ def _summary(value: Any) -> object:
         return value.is_set()
     if issubclass(kind, QUEUES):
         return value.qsize()
+    if kind.__name__ == "LogCaptureFixture":  # pytest's `caplog`, which has no list
+        return len(value.records)
     return value if issubclass(kind, PLAIN) and kind.__hash__ else AN_OBJECT
 
 

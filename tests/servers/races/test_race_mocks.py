@@ -1,5 +1,6 @@
 """What a mock or a fake recorded in one order never decides another."""
 
+import logging
 import threading
 from collections import UserList
 from dataclasses import dataclass
@@ -177,6 +178,16 @@ def test_a_fake_has_to_be_reset(race, cache, make):
     assert_inconclusive(race.check(broken, was_sent), name, "`setup`")
     assert_fails(race.check(broken, was_sent, setup=reset))
     assert_passes(race.check(fixed, was_sent, setup=reset))
+
+
+def test_captured_logs_have_to_be_reset(race, cache, caplog):
+    callers = last_one_sends(cache, logging.getLogger("shop").warning, False)
+
+    def was_logged(_):
+        return "shipped" in caplog.text
+
+    assert_inconclusive(race.check(callers, was_logged), "`caplog`")
+    assert_fails(race.check(callers, was_logged, setup=caplog.clear))
 
 
 def test_a_setup_that_only_adds_is_no_reset(race, cache):
