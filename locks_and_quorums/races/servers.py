@@ -162,13 +162,14 @@ class Servers:
     def overhearing(self) -> Iterator[list[Step]]:
         """Collect the requests that are sent in a block, between two runs."""
         requests: list[Step] = []
+        before = {name: proxy.overheard for name, proxy in self.proxies.items()}
         for proxy in self.proxies.values():
             proxy.overheard = requests
         try:
             yield requests
         finally:
-            for proxy in self.proxies.values():
-                proxy.overheard = None
+            for name, proxy in self.proxies.items():
+                proxy.overheard = before.get(name)
 
     def require_no_late_start(self) -> None:
         """Raise Inconclusive if a server was refused, even if the app hid the error."""

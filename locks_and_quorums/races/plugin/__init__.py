@@ -123,8 +123,11 @@ def pytest_fixture_setup(
             suite.save_data()
             request.node.addfinalizer(suite.restore_data)  # runs after the others
         return (yield)
-    value = yield
-    if suite.has_saved_data:  # as when the `django_db` mark asks for the migrations
+    with suite.servers.overhearing() as requests:
+        value = yield
+    # The `django_db` mark asks for the migrations this late. So does pytest-asyncio for
+    # its loop, which stores nothing, and mustn't make the test's own rows permanent.
+    if suite.has_saved_data and requests:
         suite.save_data()
     return value
 

@@ -86,7 +86,7 @@ class Suite:
         config.add_cleanup(self.close)
         with _needing_servers():
             self.race = cleanup.enter_context(RememberingRace(progress=False))
-        self._servers = servers = self.race._servers()
+        self.servers = servers = self.race._servers()
         servers.hides_redis_settings = False  # the app needs REDIS_URL, once redirected
         before = dict(os.environ)  # starting PostgreSQL sets its variables aside
         for start in servers.postgres_url, servers.redis_url:
@@ -145,14 +145,14 @@ class Suite:
 
     def _check_fake(self) -> None:
         """Refuse a fake during a check. Fixtures that other tests share may use it."""
-        if self._servers.in_a_check:
+        if self.servers.in_a_check:
             refuse(FAKE)
 
     def save_data(self) -> None:
         """Decide what the servers hold after the test."""
         if self._saved:
             self._saved.close()
-        self._saved = SavedData(self._servers)
+        self._saved = SavedData(self.servers)
 
     def restore_data(self) -> None:
         """Remove the test's data."""

@@ -139,8 +139,11 @@ def an_attribute(first, later, owner=None):
     def make():
         fake = owner() if owner else SimpleNamespace(last=first)
         reset = partial(setattr, fake, "last", first)
-        send = partial(setattr, fake, "last", later)
-        return lambda _: send(), lambda _: fake.last is later, reset, "`fake.last`"
+
+        def send(_):
+            fake.last = later
+
+        return send, lambda _: fake.last is later, reset, "`fake.last`"
 
     return make
 
@@ -166,7 +169,6 @@ def a_librarys_record():
         *(a_list, a_flag, an_object, a_bound_method, an_event, a_librarys_record),
         an_attribute(Decimal(0), Decimal("9.99")),
         an_attribute(HTTPStatus.CREATED, HTTPStatus.OK),
-        an_attribute(None, object()),
         an_attribute(0, 1, Slotted),
         an_attribute(None, "shipped", Mock),
     ],
@@ -175,9 +177,25 @@ def test_a_fake_has_to_be_reset(race, cache, make):
     send, was_sent, reset, name = make()
     broken, fixed = (last_one_sends(cache, send, atomic) for atomic in (False, True))
 
-    assert_inconclusive(race.check(broken, was_sent), name, "`setup`")
+    for _ in range(2):  # as when a notebook's cell is run again
+        assert_inconclusive(race.check(broken, was_sent), name, "`setup`")
     assert_fails(race.check(broken, was_sent, setup=reset))
     assert_passes(race.check(fixed, was_sent, setup=reset))
+    assert_inconclusive(race.check(broken, was_sent), name)
+
+
+def test_a_client_that_is_made_on_first_use_is_no_record(race, cache):
+    app = SimpleNamespace(client=None, last=None)
+
+    def send(text):
+        app.client = app.client or object()
+        app.last = SimpleNamespace(text=text)
+
+    callers = last_one_sends(cache, send, True)
+
+    assert_passes(race.check(callers, lambda _: app.client is not None))
+    app.last = None
+    assert_inconclusive(race.check(callers, lambda _: bool(app.last)), "`app.last`")
 
 
 def test_captured_logs_have_to_be_reset(race, cache, caplog):

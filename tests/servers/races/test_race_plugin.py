@@ -404,3 +404,31 @@ def test_a_url_is_redirected_as_it_is_set_and_a_permit_ends_with_its_test(
     assert "1 failed, 1 passed" in done.stdout
     assert "FAILED test_a.py::test_forgets" in done.stdout
     assert "call `race.permit('true')` first" in done.stdout
+
+
+LATE_FIXTURE = """
+import psycopg, pytest
+
+@pytest.fixture(scope="session")
+def race_schema(race_servers):
+    with psycopg.connect(race_servers.postgres_url) as db:
+        db.execute("CREATE TABLE users (id int PRIMARY KEY)")
+
+@pytest.fixture(scope="session")
+def loop_factory(): ...
+
+@pytest.fixture(autouse=True)
+def user(race, request):
+    with psycopg.connect(race.postgres_url) as db:
+        db.execute("INSERT INTO users VALUES (1)")
+    request.getfixturevalue("loop_factory")
+
+def test_first(race): ...
+def test_second(race): ...
+"""
+
+
+def test_a_late_fixture_that_stores_nothing_keeps_no_tests_rows(run):
+    found = run({"test_late.py": LATE_FIXTURE}, PLUGIN)
+
+    assert found == {"test_late.test_first": "", "test_late.test_second": ""}
