@@ -19,11 +19,15 @@ ANY = "*"  # what `from a import *` and `%run` define
 GIVEN = {*vars(builtins), "display", "get_ipython", "In", "Out", "_", "__", "___"}
 GIVEN.add("import locks_and_quorums")  # by the handout's setup cell
 OPTIONS = r"(?: +-[-\w]+(?: +\d+)?)*"
+INDENTED_CODE = r"(?:\s*#.*)*+\s*\n\2[ \t]+\S"  # further than the line above it
 AS_PYTHON = {
     rf"\A\s*%%capture{OPTIONS} +(\w+)": r"\1 = None",
     rf"%%?(?:timeit|time|prun|capture)\b{OPTIONS} *": "",
     r"(?s)\A\s*%%.*": "",  # another language, or an exercise, which shares no names
     r"(?m)^[ \t]*(?:\?+[\w.]+|[\w.]+\?+)[ \t]*$": "",  # a request for help
+    # The blanks of an exercise: a value, and a body with only comments.
+    r"(?m)^([^#\n]*[^#\n=!<>]=)[ \t]*(?:#.*)?$": r"\1 ...",
+    rf"(?m)^(([ \t]*)[^#\s][^#\n]*:)[ \t]*(?:#.*)?$(?!{INDENTED_CODE})": r"\1 ...",
     r"(?m)^([ \t]*)%(?:run|pylab)\b.*": r"\1from script import *",
     r"(?m)^([ \t]*(?:[\w, ]+= *)?)(?:!(?!=)|%\w).*": r"\1None",
 }
@@ -70,10 +74,10 @@ def unmet_needs(cells: dict[int, tuple[str, bool]], folder: Path) -> list[str]:
 
 def _existing_parts(defined: set[str], code: str) -> set[str]:
     """Return the settings of modules, and the columns and keys that code mentions."""
-    existing = set()
+    existing, code = set(), re.sub("#.*", "", code)
     for name in defined:
         owner, _, part = name.partition(".")
-        is_imported = rf"\bimport\b.*\b{re.escape(owner)}\b"
+        is_imported = rf"\bimport\b[\w., ]*\b{re.escape(owner)}\b"
         if part and re.search(rf"{is_imported}|(?<!\w){re.escape(part)}(?!\w)", code):
             existing.add(name)
     return existing

@@ -47,7 +47,11 @@ def read_submission(student: Student, exercises: Exercises) -> Submission:
     submission = Submission(unreadable=unpacked)
     submission.unread = unread_notes(student, other_json(student, files, problems))
     unopened = *student.unopened, *filter(MAYBE_WORK.search, student.ignored)
-    submission.unopened = [n for n in unopened if not exercises.came_with_the_course(n)]
+    submission.unopened = [
+        n
+        for n in unopened
+        if not exercises.came_with_the_course(n, student.scripts.get(n))
+    ]
     for file in student.notebooks:
         try:
             cells = _cells(file.path)

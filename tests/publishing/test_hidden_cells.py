@@ -109,6 +109,7 @@ def needs(folder, *sources):
         ("%load_ext sql", "%%sql\nSELECT 1", "%sql"),
         ("import sys; sys.path.append('lib')", "import helper", "import helper"),
         ("%%writefile shop.py\nx = 1", "import shop", "import shop"),
+        ("n = 1", "def f():\n    if n:\n        # YOUR CODE\n    return", "n"),
         ("df['lag'] = 1", "df.plot(y='lag')", "df.lag"),
     ],
 )
@@ -124,6 +125,8 @@ def test_a_cell_that_needs_a_hidden_one_is_found(tmp_path, hidden, visible, name
         ["def solve(): ...", "-def solve(): return 42", "solve()"],
         ["-i = x = 1", "for i in []: print(i)\n[x for x in []], lambda x: x, a.x, 'x'"],
         ["def solve():\n    # YOUR CODE HERE", "-def solve(): return 42", "solve()"],
+        ["import math\ndef f():\n    # YOUR CODE\n\nf()", "-import math", "math.e"],
+        ["r, w = # yours\nn: int =", "-r = w = n = 2", "r + w + n"],
         ["limit = # fill in", "-limit = 3", "limit"],
         ["import math\nmath.sqrt?", "-import math", "math.pi"],
         ["import os", "-os.environ['TZ'] = 'UTC'", "os.environ.get('TZ')"],

@@ -149,13 +149,19 @@ def test_every_file_that_is_not_used_is_named(rows, capsys):
     assert "DS_Store" not in printed
 
 
-def test_work_beside_a_wrong_notebook_takes_away_its_zero(rows, monkeypatch):
-    monkeypatch.setattr(Exercises, "data_files", property(lambda _: {"delays.csv.gz"}))
+def test_work_beside_a_wrong_notebook_takes_away_its_zero(
+    rows, monkeypatch, tmp_path_factory
+):
+    own = tmp_path_factory.mktemp("book") / "answer.py"
+    own.write_text(WRONG)
+    handed_out = dict.fromkeys(["delays.csv.gz", "answer.py"], own)
+    monkeypatch.setattr(Exercises, "data_files", property(lambda _: handed_out))
     beside = {
         "ann/answer.py": RIGHT.encode(),
         "bob/final.tar.gz": b"",
         "cal/plot.py": b"def plot(): ...",
         "dee/a.pdf": b"%PDF",
+        "dee/answer.py": WRONG.encode(),
         "dee/data/delays.csv.gz": b"",
     }
     notebooks = {f"{name[:3]}/a.ipynb": notebook(WRONG) for name in beside}
