@@ -201,3 +201,16 @@ def test_first_attempts_without_ids_are_joined_only_if_they_are_one_sitting():
             (record,) = (each["record"] for each in records if each["kind"] == "mock")
             rows = {e["id"]: e["record"] for e in records if e["kind"] == "checklist"}
             assert sheets_of(record, rows) == expected
+
+
+def test_two_sheets_stay_apart_although_both_began_from_one_timer():
+    driver = """const entries = input.map((stored) =>
+        Object.entries(stored).map(([key, record]) =>
+          ({ kind: key.split(":")[0], id: key.split(":")[1], record })));
+      const named = nameSittings(...entries, ["design-auction"], () => true).flat();
+      console.log(JSON.stringify(named.map(({ record }) => record.sheet ?? "")));"""
+    pair = [unnamed("", 1, "x", deadline=9), unnamed("b", 2, "y", deadline=9)]
+
+    (sheets,) = run_script(STUDY / "mock-sittings.js", driver, pair, STORAGE)
+
+    assert set(sheets) == {"design-auction/x", "design-auction/y", ""}

@@ -197,6 +197,16 @@ def test_the_verdict_is_that_of_the_readers_measure(visit):
     expect(caption).to_contain_text("proves nothing")
 
 
+def test_the_verdict_does_not_depend_on_the_clients_name(visit):
+    notebook = visit()
+    for number in MODEL, SAMPLE:
+        notebook.edit(number, '"Ann"', '"Alice"')
+
+    caption = notebook.run(PICTURE).locator("figcaption")
+
+    expect(caption).to_contain_text("missed her own write")
+
+
 def test_discarding_a_links_code_keeps_the_draft_that_it_replaced(visit):
     notebook = visit()
     notebook.edit(MODEL, "class ", "# my draft\nclass ")

@@ -1,5 +1,7 @@
 """Two sittings of one mock interview stay two attempts, each with its own sheet."""
 
+import re
+
 import pytest
 from playwright.sync_api import expect
 from released_work import SITTINGS
@@ -110,6 +112,23 @@ def test_a_scored_attempt_can_be_opened_again(device):
 
     expect(student.page.locator(".mock")).to_have_attribute("data-scored", "true")
     assert sheets(student) == {"laptop": ["laptop"]}
+
+
+def test_opening_an_attempt_does_not_renumber_them(device):
+    student = device()
+    for name in "first", "second":
+        fill_in(student.page, name)
+        score(student)
+        press(student.page, "Retake the interview")
+    folds = student.page.locator(".mock-earlier details")
+
+    folds.first.locator("summary").click()
+    folds.first.get_by_role("button", name="Open this attempt").click()
+
+    expect(student.page.locator(".mock-scoring > summary")).to_be_in_viewport()
+    expect(folds).to_have_text([re.compile("^Attempt 2.*second", re.S)])
+    press(student.page, "Retake the interview")
+    expect(folds).to_have_text([re.compile("^Attempt 1.*first"), re.compile("second")])
 
 
 def test_a_restored_version_of_one_sitting_has_its_own_copy_of_the_sheet(device):

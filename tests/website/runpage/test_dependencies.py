@@ -71,3 +71,9 @@ def test_the_names_that_an_edit_adds_are_followed():
 def test_a_definition_that_an_edit_removes_comes_from_above():
     book = ["a = 1", "a = 2\nprint(a)"]
     assert used_by_the_last(book, [[], []], [{}, {1: "print(a)"}]) == [[1], [0, 1]]
+
+
+def test_a_local_name_that_an_edit_makes_global_comes_from_above():
+    book = ["a = 1", "def f():\n    a = 2\n    return a"]
+    edits = [{0: "a = 5"}, {1: book[1] + "\nf()"}, {1: "def f():\n    return a"}]
+    assert used_by_the_last(book, [[], []], edits) == [[1], [1], [0, 1]]

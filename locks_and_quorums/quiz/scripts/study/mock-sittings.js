@@ -80,17 +80,23 @@ function counterpart(sitting, others) {
   );
 }
 
+/** @type {(sitting: Sitting, others: Sitting[], haveMet: boolean) => boolean} */
+function needsName(sitting, others, haveMet) {
+  const rival = others.find(({ attempt }) => !attempt);
+  // Rows that no record lists would be hidden by the other side's record.
+  if (!rival) return others.length > 0 && !sitting.versions.length;
+  // Rows didn't change the record, so one in common says nothing of two separate sheets.
+  return !haveMet || (sitting.rows.length > 0 && rival.rows.length > 0);
+}
+
 /**
  * Returns the id that a side's unnamed sitting needs, which each browser finds alike.
  * @type {(sitting: Sitting, others: Sitting[], haveMet: boolean) => string | null}
  */
 function nameFor(sitting, others, haveMet) {
-  const isRivaled = others.some(({ attempt }) => !attempt);
   const same = counterpart(sitting, others);
   if (same) return same.attempt;
-  // Rows that no record lists would be hidden by the other side's record.
-  const needsName = isRivaled ? !haveMet : others.length && !sitting.versions.length;
-  if (!needsName) return null;
+  if (!needsName(sitting, others, haveMet)) return null;
   return sitting.rows[0]?.id ?? fingerprint("mock", sitting.versions[0]);
 }
 

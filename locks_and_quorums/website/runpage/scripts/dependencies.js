@@ -39,6 +39,15 @@ function namesOf(code) {
   return names;
 }
 
+/** @type {(before: string, now: string) => Set<string>} */
+function wordsOfChangedLines(before, now) {
+  const [old, edited] = [before, now].map((code) => new Set(code.split("\n")));
+  const lines = [...old, ...edited].filter(
+    (line) => old.has(line) !== edited.has(line),
+  );
+  return new Set(lines.join("\n").match(WORD));
+}
+
 /** @type {(place: Element, cells: Cell[]) => Cell[]} */
 export const markedUses = (place, cells) =>
   cells.filter(({ number }) => place.classList.contains(`run-uses-${number}`));
@@ -52,11 +61,17 @@ export function cellsUsedBy(roots, cells, codeOf) {
   function usesSinceEdit(user, cell) {
     const [now, before] = [codeOf(user), user.book].map(namesOf);
     const [offered, original] = [codeOf(cell), cell.book].map(namesOf);
+    // Without a mark, a word that both had was a local name, unless an edit touched it.
+    const changed = markedUses(user.place, [cell]).length
+      ? new Set()
+      : wordsOfChangedLines(user.book, codeOf(user));
+    /** @type {(name: string) => boolean} */
+    const isShared = (name) =>
+      before.used.has(name) && original.defined.has(name) && !changed.has(name);
     return [...offered.defined].some((name) => {
-      const isShared = before.used.has(name) && original.defined.has(name);
       const isDropped =
         user.number > cell.number && before.defined.has(name) && !now.defined.has(name);
-      return !KEYWORDS.has(name) && (isDropped || (now.used.has(name) && !isShared));
+      return !KEYWORDS.has(name) && (isDropped || (now.used.has(name) && !isShared(name)));
     });
   }
   const last = Math.max(...roots.map(({ number }) => number));
