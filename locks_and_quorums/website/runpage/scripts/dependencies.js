@@ -71,7 +71,9 @@ export function cellsUsedBy(roots, cells, codeOf) {
     return [...offered.defined].some((name) => {
       const isDropped =
         user.number > cell.number && before.defined.has(name) && !now.defined.has(name);
-      return !KEYWORDS.has(name) && (isDropped || (now.used.has(name) && !isShared(name)));
+      return (
+        !KEYWORDS.has(name) && (isDropped || (now.used.has(name) && !isShared(name)))
+      );
     });
   }
   const last = Math.max(...roots.map(({ number }) => number));
