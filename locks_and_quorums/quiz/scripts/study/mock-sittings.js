@@ -85,8 +85,10 @@ function needsName(sitting, others, haveMet) {
   const rival = others.find(({ attempt }) => !attempt);
   // Rows that no record lists would be hidden by the other side's record.
   if (!rival) return others.length > 0 && !sitting.versions.length;
-  // Rows didn't change the record, so one in common says nothing of two separate sheets.
-  return !haveMet || (sitting.rows.length > 0 && rival.rows.length > 0);
+  // Rows didn't change a record, so the one in common may be only a glance at the page.
+  const both = [sitting, rival];
+  const isGlance = both.some(({ versions }) => !versions.some(isWritten));
+  return !haveMet || (isGlance && both.every(({ rows }) => rows.length));
 }
 
 /**
