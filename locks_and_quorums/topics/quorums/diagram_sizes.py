@@ -34,4 +34,6 @@ def worst_case(n: int, w: int, r: int, failed: int = 0) -> Diagram:
     if failed:
         writes, reads = ("succeed" if len(up) >= size else "fail" for size in (w, r))
         caption += f" With {len(up)} of {n} up, new writes {writes} and reads {reads}."
+    else:
+        caption += f" Writes work with {n - w} of {n} down, and reads with {n - r}."
     return diagram(Scene(nodes, groups=groups), caption)

@@ -7,6 +7,7 @@ from locks_and_quorums.figures.scenes import (
     Arrow,
     Cell,
     Diagram,
+    Divider,
     Drawing,
     Group,
     Interval,
@@ -126,4 +127,19 @@ def write_back() -> Drawing:
     stored = MID_WRITE | dict.fromkeys(BOB, _read(MID_WRITE, BOB))
     return _replicas(
         stored, "Bob copies v2 to r2 before he returns, so every later quorum has it."
+    )
+
+
+def skewed_clocks() -> Drawing:
+    """Draw a later write that loses, because its writer's clock is behind."""
+    return sequence_diagram(
+        ["Ann", "Replicas", "Bob"],
+        [
+            Arrow("Ann", "Replicas", "write at 105"),
+            Divider("2 seconds later"),
+            Arrow("Bob", "Replicas", "write at 102"),
+            Note("Replicas", "102 < 105: discard", "bad"),
+            Arrow("Replicas", "Bob", "OK", response=True),
+        ],
+        "Bob's write looks older, so the replicas acknowledge it and discard it.",
     )

@@ -77,6 +77,17 @@ def test_the_explore_figure_agrees_with_enumerating_quorums(n):
         assert ("reads fail" in caption) == (failed > n - r)
 
 
+@pytest.mark.parametrize("sizes", [(3, 2, 2), (3, 3, 1), (5, 2, 3)])
+def test_the_explore_figure_says_how_many_replicas_can_fail(sizes):
+    def tolerated(kind):
+        captions = (worst_case(*sizes, down).caption for down in range(1, sizes[0] + 1))
+        return sum(f"{kind} succeed" in caption for caption in captions)
+
+    writes, reads = tolerated("writes"), tolerated("reads")
+    said = f"Writes work with {writes} of {sizes[0]} down, and reads with {reads}."
+    assert worst_case(*sizes).caption.endswith(said)
+
+
 @pytest.mark.parametrize("sizes", [(3, 4, 1, 0), (3, 1, 0, 0), (3, 2, 2, 4)])
 def test_the_explore_figure_rejects_impossible_sizes(sizes):
     with pytest.raises(ValueError, match="N = 3"):
