@@ -501,7 +501,7 @@ def reports(monkeypatch):
 def test_a_long_sample_reports_its_progress(reports):
     net.sample(system, results, runs=2)
 
-    assert reports == ["run 0 of 2", "run 1 of 2"]
+    assert reports == ["run 1 of 2", "run 2 of 2"]
 
 
 def test_a_search_of_a_crowd_reports_its_progress_and_counts_its_steps(reports):
