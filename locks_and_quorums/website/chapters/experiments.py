@@ -16,19 +16,21 @@ from .pages import sections_of
 
 
 def lead_to_experiments(app: Sphinx, doctree: nodes.document) -> None:
-    """End the section with the link, unless an owner has left that page out."""
+    """End the model's last section with the link, if the course has that page."""
     target = posixpath.join(posixpath.dirname(app.env.docname), EXPERIMENTS)
     if target not in app.env.found_docs:
         return
-    for section, part in sections_of(app.env, app.env.docname, doctree):
-        if part.is_run:
-            link = addnodes.pending_xref(
-                "",
-                nodes.inline("", EXPERIMENTS_TITLE),
-                refdomain="std",
-                reftype="doc",
-                reftarget=f"/{target}",
-                refexplicit=True,
-            )
-            lead, end = nodes.Text(f"{EXPERIMENTS_LEAD} "), nodes.Text(".")
-            section += nodes.paragraph("", "", lead, link, end)
+    sections = sections_of(app.env, app.env.docname, doctree)
+    for section in [s for s, part in sections if part.is_run or part.is_experiment][
+        -1:
+    ]:
+        link = addnodes.pending_xref(
+            "",
+            nodes.inline("", EXPERIMENTS_TITLE),
+            refdomain="std",
+            reftype="doc",
+            reftarget=f"/{target}",
+            refexplicit=True,
+        )
+        lead, end = nodes.Text(f"{EXPERIMENTS_LEAD} "), nodes.Text(".")
+        section += nodes.paragraph("", "", lead, link, end)

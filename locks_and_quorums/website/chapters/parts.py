@@ -86,6 +86,11 @@ class Part:
         return "run" in self.tags
 
     @property
+    def is_experiment(self) -> bool:
+        """Return whether the part chooses a setting by running the model."""
+        return "experiment" in self.tags
+
+    @property
     def is_sources(self):
         """Say whether the part lists the sources."""
         return "sources" in self.tags or self.heading == "Sources"
