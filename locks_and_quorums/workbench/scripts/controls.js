@@ -50,3 +50,9 @@ export function exportButtons(markdown, status, name = "design-checklist", what 
   const download = () => downloadText(markdown(), `${name}.md`, "text/markdown");
   return [button("Copy Markdown", () => copyText(markdown(), what, status)), button("Download Markdown", download)];
 }
+
+/** @type {(leave: (keep: boolean) => void) => HTMLElement[]} */
+export const linkBanner = (leave) => [
+  paragraph("", "This design came from a link. You can experiment with it without changing your own."),
+  box("wb-actions", button("Save as my design", () => leave(true)), button("Back to my design", () => leave(false))),
+];

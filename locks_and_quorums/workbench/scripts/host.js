@@ -1,7 +1,7 @@
 // What differs between the site and Jupyter. The entry point fills it in before mounting.
 
 /**
- * @typedef {{design: import("./review.js").Design, faults: string[]}} Setup
+ * @typedef {{design: import("./review.js").Design, faults: string[], brief?: {name: string}, accept?: string[]}} Setup
  * @typedef {object} Host
  * @property {(invariant: string) => Promise<string[] | undefined>} loadDrawings
  * @property {(text: string) => Node | string} checklistLink

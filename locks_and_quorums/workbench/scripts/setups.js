@@ -26,6 +26,25 @@ export function decodeSetup(text) {
   return { design, faults: FAULTS.filter((fault) => faults.includes(fault)) };
 }
 
+/**
+ * A link from a brief begins with its name and the accepted risks: brief.NAME.RISK/faults...
+ * @type {(setup: import("./host.js").Setup) => string}
+ */
+export function encodeLink({ brief, accept, ...setup }) {
+  return (brief ? `${["brief", brief.name, ...accept].join(".")}/` : "") + encodeSetup(setup);
+}
+
+/** @type {(text: string) => import("./host.js").Setup | null} */
+export function decodeLink(text) {
+  const [first, ...rest] = text.split("/");
+  const [heading, name, ...risks] = first.split(".");
+  if (heading !== "brief") return decodeSetup(text);
+  const brief = DATA.briefs.find((each) => each.name === name);
+  const setup = decodeSetup(rest.join("/"));
+  if (!brief || !setup || !risks.every((risk) => brief.risks.includes(risk))) return null;
+  return { ...setup, brief, accept: brief.risks.filter((risk) => risks.includes(risk)) };
+}
+
 /** @type {(brief: {name: string}) => string} */
 export const briefId = ({ name }) => `brief-${name}`;
 export const savedSetup = (id) => decodeSetup(readRecord("design", id)?.setup ?? "");

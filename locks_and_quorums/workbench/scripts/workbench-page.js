@@ -3,7 +3,7 @@
 import { make } from "../../figures/scripts/dom.js";
 import { host } from "./host.js";
 import { DATA } from "./results.js";
-import { encodeSetup } from "./setups.js";
+import { encodeLink } from "./setups.js";
 import { mountWorkbench } from "./workbench.js";
 
 const LINK_PREFIX = "#design=";
@@ -18,7 +18,7 @@ host.loadDrawings = async (name) => {
   return DATA.drawings[name];
 };
 host.checklistLink = (text) => make("a", { href: "design-checklist.html#your-checklist" }, text);
-host.linkTo = (setup) => new URL(LINK_PREFIX + encodeSetup(setup), location.href).href;
+host.linkTo = (setup) => new URL(LINK_PREFIX + encodeLink(setup), location.href).href;
 host.showInAddress = (setup) => history.replaceState(null, "", setup ? host.linkTo(setup) : location.pathname + location.search);
 
 const workbench = mountWorkbench(document.querySelector("[data-workbench]"));

@@ -418,19 +418,39 @@ def test_a_reload_opens_a_link_only_while_it_is_on_the_screen(phone, server):
 
 
 @pytest.mark.weekly
-def test_a_briefs_design_has_a_link(context, page, server):
+def test_a_briefs_link_opens_the_brief_and_its_risks(context, page, open_page, server):
     context.grant_permissions(["clipboard-write"])
     page.goto(server + WORKBENCH)
     press(page, "Briefs")
+    page.locator(".wb-briefs button").last.click()
     choose(page, read="eventual")
+    page.locator(".wb-risks input").first.check()
+    story = page.locator(".wb-task").inner_text()
     latency = score(page, "latency").inner_text()
     press(page, "Copy link")
     expect(page.get_by_text("Copied the link")).to_be_visible()
+    address, friend = pasted(context), open_page()
 
-    page.goto(pasted(context))
+    friend.goto(address)
 
-    expect(page.get_by_text("This design came from a link")).to_be_visible()
-    expect(score(page, "latency")).to_have_text(latency)
+    expect(friend.get_by_text("This design came from a link")).to_be_visible()
+    expect(friend.locator(".wb-task")).to_have_text(story)
+    expect(score(friend, "latency")).to_have_text(latency)
+    expect(friend.locator(".wb-risks input").first).to_be_checked()
+    friend.locator(".wb-risks input").first.uncheck()
+    friend.reload()
+    expect(friend.locator(".wb-risks input").first).not_to_be_checked()
+    assert records(friend, "design") == {}
+
+    press(friend, "Save as my design")
+    friend.reload()
+    expect(friend.get_by_text("This design came from a link")).to_have_count(0)
+    expect(friend.locator(".wb-task")).to_have_text(story)
+    expect(score(friend, "latency")).to_have_text(latency)
+
+    for damaged in address.replace("brief.", "brief.x"), address[:-2]:
+        friend.goto(damaged)
+        expect(friend.locator(".wb [role=alert]")).to_contain_text("damaged")
 
 
 @pytest.mark.weekly
