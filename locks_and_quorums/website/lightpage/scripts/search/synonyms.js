@@ -8,6 +8,7 @@ const SYNONYMS = [
   ["compare-and-set", "compare-and-swap", "CAS"],
   ["optimistic locking", "optimistic concurrency control", "optimistic concurrency", "OCC"],
   ["pessimistic locking", "pessimistic concurrency control"],
+  ["row count", "rows affected", "affected rows"],
   ["multiversion concurrency control", "multi-version concurrency control", "MVCC"],
   ["read replica", "standby", "secondary replica"],
   ["up to date", "caught up"],

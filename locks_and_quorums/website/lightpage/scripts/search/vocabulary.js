@@ -41,6 +41,9 @@ const COURSE_WORDS = new Map(
     "avoid": "prevent",
     "debug diagnose outage": "troubleshooting incident",
     "test": "jepsen",
+    "deadlock": "orphaned",
+    "binder colab": "jupyterlab",
+    "2": "two", "3": "three", "4": "four fourth", "5": "five",
   }).flatMap(([words, ours]) => words.split(" ").map((word) => [stemOf(word), ours.split(" ")])),
 );
 const FOR_A_COURSE_WORD = 0.7; // what it counts, where the typed word counts 1
