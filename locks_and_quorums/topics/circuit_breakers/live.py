@@ -91,6 +91,13 @@ GUIDE = (
         button="Trip after 10 failures",
         actions=[("threshold", 10)],
     ),
+    Step(
+        "Ten failures in a row are very rare, so once the breaker closes, it stays "
+        "closed.",
+        title="Steady.",
+        tone="good",
+        ticks=SECOND,
+    ),
 )
 SIMULATION = LiveSimulation(
     name=NAME,

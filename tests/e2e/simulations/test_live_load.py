@@ -34,7 +34,7 @@ SHARD_STEPS = [
 
 @pytest.mark.parametrize(
     ("simulation", "summaries", "ending"),
-    [(BREAKER, BREAKER_STEPS, "Some errors"), (SHARDS, SHARD_STEPS, "Keeping up")],
+    [(BREAKER, BREAKER_STEPS, "Steady"), (SHARDS, SHARD_STEPS, "Keeping up")],
     ids=["breaker", "shards"],
 )
 def test_the_guide_plays_through(engine, tmp_path, simulation, summaries, ending):

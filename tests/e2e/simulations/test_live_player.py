@@ -98,7 +98,7 @@ def test_free_play_counts_as_done_only_after_the_guides_experiment(open_storm):
     switches = [
         each.label for each in SIMULATION.controls if each.name in used - {"stall"}
     ]
-    press(page, "Skip the tour")
+    press(page, "Show all controls")
     for label in switches:
         press(page, label, "switch")
         assert not is_done(page)
@@ -110,9 +110,9 @@ def test_free_play_counts_as_done_only_after_the_guides_experiment(open_storm):
 
 def test_the_fixes_are_offered_after_the_failure_or_a_skip(open_storm):
     page, skipped = open_storm(), open_storm()
-    press(skipped, "Skip the tour")
+    press(skipped, "Show all controls")
     expect(skipped.get_by_role("switch")).to_have_count(4)
-    expect(skipped.get_by_role("button", name="Back to the tour")).to_be_focused()
+    expect(skipped.get_by_role("button", name="Take the tour")).to_be_focused()
 
     press(page, "Stall it for 10 seconds")
     play(page, 12)
@@ -120,6 +120,20 @@ def test_the_fixes_are_offered_after_the_failure_or_a_skip(open_storm):
     expect(page.get_by_role("switch")).to_have_count(0)
     play(page, 5)
     expect(page.get_by_role("switch")).to_contain_text(["Backoff"])
+
+
+def test_the_side_column_appears_with_its_first_switch(open_storm):
+    page = open_storm(viewport={"width": 1280, "height": 800})
+    figure, stage = page.locator("figure"), page.locator(".live-stage")
+    whole = figure.bounding_box()
+    assert stage.bounding_box()["width"] > 0.99 * whole["width"]
+
+    press(page, "Stall it for 10 seconds")
+    play(page, 17)
+
+    expect(page.get_by_role("switch")).to_be_visible()
+    assert stage.bounding_box()["width"] < 0.75 * whole["width"]
+    assert figure.bounding_box()["height"] == whole["height"]
 
 
 def test_the_guide_plays_through_by_keyboard_on_a_phone(open_storm):
@@ -208,7 +222,7 @@ def test_settings_wait_for_play_but_a_button_ends_a_pause(open_storm):
     page = open_storm()
     press(page, "Pause")
     start = tick_of(page)
-    press(page, "Skip the tour")
+    press(page, "Show all controls")
     press(page, "Backoff", "switch")
     page.get_by_role("slider").press("ArrowLeft")
     play(page, 2)
@@ -255,7 +269,7 @@ def test_only_one_button_stalls_the_database_at_a_time(open_storm):
     stall = page.get_by_role("button", name="Stall")
     expect(stall).to_have_text(["Stall it for 10 seconds"])
 
-    press(page, "Skip the tour")
+    press(page, "Show all controls")
     expect(stall).to_have_text(["Stall the database"])
 
 
@@ -369,6 +383,7 @@ def test_ending_a_tour_moves_no_slider_and_has_a_way_back(
     page.goto(file.as_uri())
     page.wait_for_function("window.isSeen", polling=20)
     slider = page.get_by_role("slider").first
+    way_back = "Take the tour" if slider.is_visible() else "Back to the tour"
     for _ in range(100):
         if slider.is_visible():
             break
@@ -383,7 +398,7 @@ def test_ending_a_tour_moves_no_slider_and_has_a_way_back(
 
     expect(sentence).not_to_have_text(left_at)
     assert slider.bounding_box()["y"] == before["y"]
-    press(page, "Back to the tour")
+    press(page, way_back)
     expect(sentence).to_have_text(left_at)
 
 

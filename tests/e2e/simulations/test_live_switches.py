@@ -5,7 +5,7 @@ from ..accessibility import violations_in_both_modes
 
 def test_the_hang_switch_is_not_colored_like_a_defense(page, server):
     page.goto(f"{server}/book/circuit-breakers.html")
-    page.get_by_role("button", name="Skip the tour").click()
+    page.get_by_role("button", name="Show all controls").click()
     colors = {}
     for name in ("hung", "timeout", "breaker"):
         switch = page.locator(f"[data-control={name}]").first

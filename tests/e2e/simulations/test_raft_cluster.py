@@ -63,7 +63,7 @@ def test_each_tool_acts_on_the_server_that_is_pressed(browser, address, by, widt
     with browser.new_context(viewport={"width": width, "height": 740}) as context:
         page = context.new_page()
         page.goto(address)
-        page.get_by_role("button", name="Skip the tour").click()
+        page.get_by_role("button", name="Show all controls").click()
         assert page.evaluate("runUntil('.raft-tools:not([hidden])')")
 
         def use(tool, name, expected, where=".live-summary"):

@@ -73,6 +73,11 @@ def test_the_player_unpacks_the_log_that_python_packed(simulation):
     assert list(run_script(SCRIPTS / "runs.js", code, pack(log))) == [log]
 
 
+@every_simulation
+def test_a_tour_tells_the_result_of_its_last_action(simulation):
+    assert not simulation.guide[-1].actions
+
+
 def test_the_player_follows_a_guide_as_python_does():
     steps = [
         Step("", actions=[("stall", 1)], ticks=3),

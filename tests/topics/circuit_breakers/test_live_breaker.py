@@ -1,6 +1,7 @@
 """The live application: its port, its guide, and a reader's breaker inside it."""
 
 from collections import Counter
+from dataclasses import replace
 
 import pytest
 from live_ports import assert_port_matches
@@ -39,7 +40,10 @@ def test_the_port_matches():
 @pytest.mark.slow
 @pytest.mark.parametrize("delay", [0, 37, 1_050, 3_000])
 def test_the_guide_is_true(delay):
-    steps = [*live.SIMULATION.guided_run(delay)]
+    # The last sentence stays on the screen, so it has to hold for a minute.
+    *first, last = live.GUIDE
+    guide = [*first, replace(last, ticks=6_000)]
+    *steps, steady = replace(live.SIMULATION, guide=guide).guided_run(delay)
     healthy, hung, timeout, opened, degraded, trial, waiting, closed, flapping = steps
 
     assert set(count(healthy + closed, "page")) == {"full"}
@@ -53,6 +57,8 @@ def test_the_guide_is_true(delay):
     assert "closed" not in states(trial)
     assert count(waiting, "kind")["succeeded"] == 1
     assert states(flapping).count("open") >= 2
+    assert count(steady, "kind")["succeeded"] > 4_000
+    assert "closed" not in states(steady)[:-1]
 
 
 def test_a_breaker_without_a_timeout_never_opens():

@@ -49,7 +49,7 @@ export function drawChart(canvas, history, now) {
   canvas.text("Per second (dotted: capacity)", left, height - 9);
 
   const lower = clamp(yOf(goodput(now)), 0, height - 24), upper = clamp(yOf(attempts(now)), 14, lower - 35);
-  for (const [name, value, y, color, weight] of [["goodput", goodput, lower, "good", 2.6], ["attempts", attempts, upper, "ink", 1.5]]) {
+  for (const [name, value, y, color, weight] of [["on time", goodput, lower, "good", 2.6], ["attempts", attempts, upper, "ink", 1.5]]) {
     canvas.line(...points(value));
     canvas.stroke(color, weight);
     canvas.circle(right, yOf(value(now)), 3);
