@@ -54,6 +54,24 @@ FIX_AT_WORK = {
     "transactional-outbox": "finds an unsent row.*publishes",
     "two-carts": "doesn't know yet.*The link is back",
 }
+# The moves of a reader who did what the hint says, and mustn't be told to do so again.
+HINT_FOLLOWED = {
+    "cache-invalidation": ("read the database before", "select update delete fill"),
+    "cascading-failure": ("before you send Cal's", "(request-(Ann|Bob) ){3}.*Cal"),
+    "leader-failover": ("before the write is replicated", "write crash"),
+    "raft-commit-rule": ("reach n3, and then", "append-n1-n3.*vote-n2"),
+    "redlock-majority": ("all five are up", r"^crash-(r[123]) start-\1 acquire-Bob"),
+    "sticky-sessions": ("read again before f2", "^replicate-f1 read crash-f1 read"),
+    "two-carts": ("before you reconnect", r"^disconnect \w+-add reconnect"),
+}
+# These have the same moves with and without the fix, so that runs can be compared.
+SAME_MOVES = [
+    "cache-invalidation",
+    "cascading-failure",
+    "causal-consistency",
+    "failure-detection",
+    "redlock-majority",
+]
 TEMPLATES_FIX = "holds her read.*catches up"  # a new simulation starts with it
 DOCUMENT = """
 const node = (children) => ({ children, append: (...more) => children.push(...more) });
@@ -108,6 +126,41 @@ def test_every_sentence_is_true_of_a_random_run(name):
             elif each["kind"] == "challenge":
                 assert bool(is_won) == bool(each["violation"]), each
         assert successes
+
+
+def runs_of(positions, visited=(0,), moves=()):
+    """Yield each run to a verdict or a dead end, and whether it earns the verdict."""
+    for move in positions[visited[-1]].transitions:
+        if move.decisive or positions[move.target].distance < 0:
+            yield (*moves, move.name), move.decisive
+        elif move.target not in visited:
+            longer = (*moves, move.name)
+            yield from runs_of(positions, (*visited, move.target), longer)
+
+
+def last_stage(name, kind):
+    return [each for each in drawn_once(name).stages if each.stage.kind == kind][-1]
+
+
+@pytest.mark.parametrize("name", HINT_FOLLOWED)
+def test_a_dead_end_never_advises_what_the_reader_has_done(name):
+    words, followed = HINT_FOLLOWED[name]
+    fix = last_stage(name, "fix")
+    runs = runs_of(fix.positions)
+
+    assert words in fix.stage.hint
+    assert {won for moves, won in runs if re.search(followed, " ".join(moves))} == {
+        True
+    }
+
+
+@pytest.mark.parametrize("name", SAME_MOVES)
+def test_a_fix_is_credited_only_for_a_run_that_fails_without_it(name):
+    broken = last_stage(name, "challenge").stage.model
+    for moves, won in runs_of(last_stage(name, "fix").positions):
+        if won:
+            ends = (broken.replay(moves[: n + 1])[-1] for n in range(len(moves)))
+            assert any(broken.violation(end.state) for end in ends), moves
 
 
 def test_a_condition_that_no_move_meets_is_an_error():

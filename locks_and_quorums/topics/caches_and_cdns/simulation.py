@@ -69,7 +69,8 @@ def opener() -> Simulation:
             intro="The cache hands out a token, called a lease, on a miss. "
             "A delete revokes it, "
             "and a SET without a valid lease is rejected.",
-            hint="Deliver Bob's DEL before Ann's SET.",
+            hint="Let Ann read the database before Bob's update, and then deliver "
+            "his DEL before her SET.",
             conclusion="A stale fill either arrives before the delete and is "
             "removed, or arrives after it and is rejected.",
             decisive=_fills_after_the_delete,

@@ -49,7 +49,7 @@ def opener() -> Simulation:
             "Try to make Cal's request fail.",
             intro="This limit is called a bulkhead. The database is still stalled, so "
             "send the same requests and retries again.",
-            hint="Send every request, and watch the reserved thread.",
+            hint="Send three requests from Ann and Bob before you send Cal's.",
             conclusion="The orders page is down, but the catalog stays up.",
             decisive=_cal_arrives_under_load,
             bounds="three users and up to two retries",

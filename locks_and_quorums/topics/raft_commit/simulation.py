@@ -73,7 +73,7 @@ def opener() -> Simulation:
             goal="Only an entry from the current term can trigger a commit. Try again.",
             intro="Replicating x=1 is no longer enough. To commit it, n1 has appended "
             "a no-op, an empty entry from its own term, and has to replicate that too.",
-            hint="Try n2's election before and after n1's no-op reaches n3.",
+            hint="Let n1's no-op reach n3, and then try n2's election.",
             conclusion="x=1 can be overwritten only while it's still uncommitted.",
             decisive=_n2_runs_after_the_commit,
             bounds="one more term and one no-op per leader",

@@ -12,15 +12,15 @@ from locks_and_quorums.figures.scenes import (
 )
 
 from .diagram import BARE_MAJORITY, View, model
-from .protocol import State
+from .protocol import SERVERS, State, try_lock
 
 NAME = "redlock-majority"
 
 
-def _bob_tries_after_the_restart(before: View, move: Move[View]) -> bool:
-    lost_lock = before.state.waiting & {server for server, _ in BARE_MAJORITY.keys}
-    held = "Ann" in before.state.holders
-    return move.name == "acquire-Bob" and held and bool(lost_lock)
+def _only_the_delay_stops_bob(before: View, move: Move[View]) -> bool:
+    state = before.state
+    would_get_it = try_lock(dict(state.keys), "Bob", set(SERVERS) - state.down)
+    return move.name == "acquire-Bob" and "Ann" in state.holders and would_get_it
 
 
 def opener() -> Simulation:
@@ -64,9 +64,10 @@ def opener() -> Simulation:
             model(BARE_MAJORITY, delayed_restart=True),
             goal="A restarted server now waits 30 seconds. Try the same crash.",
             intro="Ann has three servers again, and her lock lasts 30 seconds.",
-            hint="Restart one of Ann's servers, and see when Bob can use it.",
+            hint="Restart one of Ann's servers. Then let Bob try while all five are "
+            "up and she still holds the lock.",
             conclusion="A server rejoins only after any lock it lost has expired.",
-            decisive=_bob_tries_after_the_restart,
+            decisive=_only_the_delay_stops_bob,
             bounds="up to two crashes, accurate clocks and no pauses",
         ),
     )

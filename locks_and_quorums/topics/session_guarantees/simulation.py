@@ -58,7 +58,8 @@ def opener() -> Simulation:
             goal="Ann now carries a session token. Try again.",
             intro="The token is the highest log position she has seen. A server "
             "that's behind it can't serve her.",
-            hint="Crash f1 after Ann has seen 10 comments.",
+            hint="Crash f1 after Ann has seen 10 comments, and let her read again "
+            "before f2 catches up.",
             conclusion="The token goes wherever Ann does, so her reads are monotonic "
             "on any server.",
             decisive=_skips_a_stale_follower,

@@ -107,7 +107,7 @@ def opener() -> Simulation:
                 "Try to lose an acknowledged write. [Then start over, and see what "
                 "happens to Ann when the follower crashes instead.]"
             ),
-            hint="Send a write, and then crash a server.",
+            hint="Send a write, and crash a server before the write is replicated.",
             conclusion="No acknowledged write is lost, but the leader can't "
             "acknowledge new writes while its follower is down.",
             decisive=_crashes_during_a_write,

@@ -151,7 +151,7 @@ def opener() -> Simulation:
             intro=WithDirections(
                 "[Each button works once.] Can you leave the carts different?"
             ),
-            hint="Disconnect first, so that neither leader sees the other's edits.",
+            hint="Disconnect first, and edit the cart before you reconnect.",
             conclusion="Both leaders hold the same additions and the same "
             "tombstones, so they show the same cart.",
             bounds="two additions, two removals and one disconnection",
