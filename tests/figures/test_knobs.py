@@ -109,6 +109,7 @@ def test_live_any_whole_number_is_computed_anew():
 
     widget.asked = {"count": 1, "setting": {"n": 10, "kind": 1}}
     assert widget.result == {
+        "count": 1,
         "label": "n = 10, kind = odd",
         "html": '<pre class="xp-result">odd 1</pre>',
     }

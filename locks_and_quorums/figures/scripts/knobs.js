@@ -49,19 +49,20 @@ export function knobs(figure, tell) {
 
   function ask() {
     if (!controls.every(isUsable)) return;
-    asked += 1;
     const setting = Object.fromEntries(controls.map(({ name, field }) => [name, Number(field.value)]));
-    tell({ count: asked, setting });
+    box.setAttribute("aria-busy", "true");
+    asked = tell(setting);
   }
 
   const showResult = resultChooser(box);
   const choose = () => showResult(controls.map(({ field }) => field.value).join(" "));
 
-  function show({ label, html, error }) {
+  function show({ count, label, html, error }) {
     const result = make("div", { className: "xp-block" }, make("p", { className: "xp-label", textContent: label }));
     if (error) result.append(make("pre", { className: "xp-result", textContent: error }));
     else result.insertAdjacentHTML("beforeend", html);
     box.replaceChildren(result);
+    if (count >= asked) box.removeAttribute("aria-busy");
   }
 
   controls.forEach(({ field }) => field.addEventListener("input", tell ? ask : choose));
