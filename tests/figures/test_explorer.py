@@ -120,3 +120,38 @@ def test_a_sweep_shows_its_current_finding_once(draw):
     slider.value = 3
 
     assert BeautifulSoup(explorer.result.value, "html.parser").text == "<b> is 3"
+
+
+def test_the_old_result_is_dimmed_until_the_new_one_is_there():
+    seen = []
+
+    def experiment(n):
+        if n != 2:
+            seen.append(explorer.result._dom_classes)
+        return 1 / n
+
+    explorer = Explorer(experiment, n=(slider := IntSlider(2)))
+    for slider.value in (1, 0):  # the second one raises
+        assert not explorer.result._dom_classes
+
+    assert seen == [("course-outdated",)] * 2
+
+
+def test_jupyter_gets_a_wide_chart_and_the_site_a_narrow_one():
+    explorer = Explorer(lambda n: VectorChart(new_axes(), f"n is {n}"), n=IntSlider())
+
+    def sizes(html):
+        images = BeautifulSoup(html, "html.parser").select("img")
+        return [(each["width"], each["height"]) for each in images]
+
+    assert sizes(explorer.result.value) == [("840", "300"), ("420", "300")]
+    assert sizes(explorer._repr_mimebundle_()[0]["text/html"]) == [("420", "300")]
+
+
+def test_a_reader_with_a_kernel_does_not_wait_for_a_preview(monkeypatch):
+    monkeypatch.setenv("LOCKS_READERS_EDITION", "1")
+    tried = []
+
+    Explorer(lambda n: tried.append(n) or n, n=IntSlider(2, 0, 9), preview=True)
+
+    assert tried == [2]

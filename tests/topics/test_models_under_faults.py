@@ -17,7 +17,7 @@ SOUND = {
     "checkout-across-services": 0,
     "consistency-levels": 2,
     "consistency-spectrum": 0,
-    "distributed-locks": 1,
+    "distributed-locks": 2,
     "fencing-tokens": 0,
     "multi-leader": 1,
     "network-partitions": 1,
@@ -36,7 +36,6 @@ TRUE_ALARMS = {
         "caches-and-cdns",
         "DB",
     ): "Bob never hears that he committed, so he doesn't delete",
-    ("distributed-locks", "Redis"): "the lock is in memory, so Bob gets it too",
     ("session-guarantees", "f2"): "Ann's waiting read is lost, and she has no timeout",
 }
 

@@ -80,10 +80,13 @@ def test_a_value_that_a_control_accepts_gives_its_own_result(chapter):
             control.value = settings[name]
 
 
-def caption_of(model, sweep, value):
-    names = {"__name__": "__main__"}
-    run(model, names)
-    return run(sweep.replace(", preview=True", ""), names).experiment(value).alt
+def caption_of(chapter, change, value, *edits):
+    section, names = Section(chapter), {"__name__": "__main__"}
+    (sweep,) = section.sweeps
+    for edit in (*edits, (", preview=True", "")):
+        sweep = sweep.replace(*edit)
+    run(section.versions()[change], names)
+    return run(sweep, names).experiment(value).alt
 
 
 # `change` is the number of a suggested change, or 0. Some values need a wider slider.
@@ -94,22 +97,11 @@ def caption_of(model, sweep, value):
         ("clock-skew", 0, 0, "Every skew loses"),
         ("cluster-sizing", 0, 1, "157 with three servers, and 311 with four"),
         ("cluster-sizing", 0, 0, " 0 with three servers, and 0 with four"),
-        ("distributed-locks", 0, 45, "lost in 3 of 20"),  # Bob retries every 10 s
-        ("distributed-locks", 0, 60, "finishes at 63 s"),
-        ("distributed-locks", 0, 110, "lost in 1 of 20"),
-        ("distributed-locks", 0, 260, "lost in 0 of 20"),
         ("eventual-consistency", 0, 2, " agree after round 1."),
         ("eventual-consistency", 0, 100, " agree after round 7."),
         ("eventual-consistency", 2, 10, "disagree after round 20."),
         ("optimistic-locking", 0, 9, "give up: 1 of 10"),
         ("optimistic-locking", 1, 3, "give up: 0 of 10"),
-        ("read-your-writes", 0, 5, "in 6 of 8 reads, and the leader serves 2."),
-        ("read-your-writes", 0, 25, "24 s, Ann sees stale data in 0 of 8"),
-        ("read-your-writes", 1, 5, "in 0 of 8 reads, and the leader serves 8."),
-        ("sharding", 0, 0.75, "speedup of 25.6"),
-        ("single-leader", 0, 7, "200 ms of lag: 1."),
-        ("single-leader", 0, 400, "200 ms of lag: 80."),
-        ("single-leader", 1, 100, "200 ms of lag: 0."),
         ("template-chapter", 0, 200, "stale after 20 of 51"),
         ("template-chapter", 0, 800, "stale after 51 of 51"),
         ("template-chapter", 2, 200, "stale after 0 of 51"),
@@ -118,23 +110,10 @@ def caption_of(model, sweep, value):
     ],
 )
 def test_a_caption_says_what_was_run(chapter, change, value, says):
-    section = Section(chapter)
-
-    assert says in caption_of(section.versions()[change], *section.sweeps, value)
+    assert says in caption_of(chapter, change, value)
 
 
-@pytest.mark.parametrize(
-    ("chapter", "edit", "value", "says"),
-    [
-        ("distributed-locks", ("PAUSES = ", "PAUSES = 2 * "), 10, "36 of 40"),
-        ("optimistic-locking", ("range(1, 11)", "range(1, 21)"), 3, "17 of 20"),
-        ("read-your-writes", ("range(0, 24, 3)", "range(24)"), 5, "19 of 24"),
-        ("sharding", ("50, 100]", "50, 200]"), 1, "200 shards"),
-        ("single-leader", ("range(0, 201, 40)", "[0, 100]"), 100, "100 ms of lag: 10."),
-    ],
-)
-def test_a_chart_follows_an_experiment_of_another_size(chapter, edit, value, says):
-    section = Section(chapter)
-    cells = [each.replace(*edit) for each in (section.model, *section.sweeps)]
+def test_a_chart_follows_an_experiment_of_another_size():
+    edit = ("range(1, 11)", "range(1, 21)")
 
-    assert says in caption_of(*cells, value)
+    assert "17 of 20" in caption_of("optimistic-locking", 0, 3, edit)

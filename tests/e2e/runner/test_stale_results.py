@@ -158,7 +158,7 @@ def test_a_models_result_follows_each_of_its_cells(page, ran, edited):
 def test_the_chart_that_sweeps_a_model_says_that_it_ignores_an_edit(open_page, server):
     page = open_page()
     page.goto(f"{server}/book/distributed-locks.html")
-    chart = page.locator(".tag_model ~ .tag_explore")
+    chart = page.locator(".tag_explore")
     expect(chart).not_to_contain_text("without your edits")
 
     page.locator(".run-suggestion").first.click()

@@ -1,0 +1,88 @@
+"""The experiment on a lock's TTL agrees with arithmetic, and with the page's answer."""
+
+from math import ceil, floor, inf
+
+import pytest
+from chapter_models import Section
+
+pytestmark = pytest.mark.slow
+
+SECTION = Section("distributed-locks")
+WITH_FAULT = (
+    "    measure,\n",
+    '    lambda world: measure(world) | {"fault": world.faults[0]},\n',
+)
+FEWER = ("runs=300", "runs=60")
+
+
+def takeover(ttl, at):
+    """Return when the lease expires if renewals stop, and when Bob next asks."""
+    expiry = floor(at / (ttl / 3)) * ttl / 3 + ttl
+    return expiry, 5 + 10 * ceil(round((expiry - 5) / 10, 6))
+
+
+def column(table, name):
+    return [row[table.columns.index(name)] for row in table.rows]
+
+
+def test_every_row_matches_a_direct_calculation():
+    _, names = SECTION.experiment(WITH_FAULT)
+
+    for row in names["rows"]:
+        fault = row["fault"]
+        expiry, bob_reads = takeover(row["ttl"], fault.at)
+        if "wait" in row:
+            assert row["wait"] == pytest.approx(bob_reads - fault.at)
+        else:
+            resumes = fault.at + fault.duration
+            is_lost = resumes > expiry and bob_reads < max(60, resumes)
+            assert (row["lost"], row["unsaved"]) == (is_lost, False)
+    assert {row.get("lost") for row in names["rows"]} == {True, False, None}
+
+
+@pytest.mark.parametrize("seed", [0, 1, 2])
+def test_the_answer_holds_for_other_seeds(seed):
+    _, names = SECTION.experiment(("runs=300", f"runs=300, seed={seed}"))
+    sweep = SECTION.explorer(names).experiment
+    waits = names["runs"].groupby("ttl")["wait"]
+
+    assert sweep(20).alt.endswith(": 10, 20.")
+    assert sweep(200).alt.endswith(": 10, 20, 30, 60, 120.")
+    assert waits.max()[30] < 45 < waits.mean()[60]
+    # A lease has five sixths of its TTL left on average, and polling adds about 5.
+    for ttl, wait in waits.mean().items():
+        assert wait == pytest.approx(5 / 6 * ttl + 5, abs=1 + ttl / 20)
+    assert names["runs"]["pause"].median() == pytest.approx(14, abs=7)
+
+
+def test_a_conditional_write_turns_each_loss_into_an_unsaved_job():
+    before, _ = SECTION.experiment(FEWER)
+    edit = ("storage.write(report)", "storage.write_if(report, old)")
+    after, names = SECTION.experiment(FEWER, edit)
+
+    assert set(column(after, "lost")) == {"0%"}
+    assert column(after, "unsaved") == column(before, "lost")
+    assert SECTION.explorer(names).experiment(200).alt.endswith(": none.")
+
+
+def test_without_renewal_a_job_that_outlasts_its_lease_always_loses_an_update():
+    table, _ = SECTION.experiment(FEWER, ("await redis.renew(name, ttl)", "pass"))
+
+    assert column(table, "lost")[:3] == ["100%"] * 3
+
+
+def test_a_worker_that_never_takes_over_is_not_given_a_short_wait():
+    _, names = SECTION.experiment(FEWER, ("await sleep(10)", "return None"))
+
+    assert {row["wait"] for row in names["rows"] if "wait" in row} == {inf}
+
+
+def test_the_axes_stay_where_they_are():
+    _, names = SECTION.experiment(FEWER)
+    sweep = SECTION.explorer(names).experiment
+
+    first, last = (
+        [axes.viewLim.bounds for axes in sweep(longest).figure.axes]
+        for longest in (10, 200)
+    )
+    assert first == last
