@@ -34,7 +34,7 @@ def opener() -> Simulation:
         ),
         Challenge(
             model(always_serve),
-            title="Try AP",
+            title="Serve it",
             goal="This store serves every request. Make Bob read a stale price.",
             intro="You can partition the network once, and you decide when Ann writes "
             "and when Bob reads.",
@@ -51,7 +51,7 @@ def opener() -> Simulation:
         ),
         Fix(
             model(require_majority, isolated=True),
-            title="Try CP",
+            title="Reject it",
             goal="Requests now need a majority. Can Bob still read a stale price?",
             intro="This store chooses consistency, which is called CP. n3 is already "
             "isolated, so see what that choice costs Bob.",
