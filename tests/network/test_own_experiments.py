@@ -209,3 +209,61 @@ def test_a_long_picture_keeps_every_result(size):
     assert isinstance(shown, Drawing) == (size + 2 <= 10)
     assert html.index("returns midway") < html.index("returns last")
     assert ("events not shown" in html, "Showing" in html) == (True, False)
+
+
+# One method's messages, and verdicts.
+
+
+async def reads_then_writes(*replicas):
+    await net.quorum(2, [each.read() for each in replicas])
+    await net.sleep(10)
+    return await replicas[0].write(0)
+
+
+def responses(shown):
+    said = (part.description.partition(" to Ann: ")[2] for part in shown.parts)
+    return [each.removesuffix(".").removesuffix(" (delayed)") for each in said if each]
+
+
+@pytest.mark.parametrize(
+    ("failed", "wrong", "marks"), [(True, 0, 2), (True, 1, 0), (False, 0, 0)]
+)
+def test_a_wrong_response_is_marked_only_if_it_was_used(failed, wrong, marks):
+    world = net.run(with_replicas(reads_then_writes))
+    shown = picture(world, failed=failed, focus="read", wrong=[wrong])
+
+    reads = ["✗ read: 0"] * marks + ["read: 0"] * (3 - marks)
+    assert responses(shown) == [*reads, "write: OK"]
+    assert shown._repr_html_().count("sim-thick") == 6
+
+
+@pytest.mark.parametrize("until", [0, 1.5, None])
+def test_a_response_that_never_arrives_is_not_marked(until):
+    cuts = [net.Cut(f"r{n}", "Ann", one_way=True) for n in range(3)] * (not until)
+    world = net.run(with_replicas(reads_then_writes), faults=cuts, until=until)
+
+    assert "✗" not in "".join(
+        responses(picture(world, failed=True, focus="read", wrong=[0]))
+    )
+
+
+def test_a_searchs_failure_is_marked_too():
+    found = net.explore(with_replicas(reads_then_writes), bad=lambda world: True)
+
+    assert responses(picture(found, focus="read", wrong=[0])).count("✗ read: 0") == 2
+
+
+async def rounds_the_time(replica):
+    await replica.read()
+    return net.now() // 60 < 1
+
+
+@pytest.mark.parametrize("passed", ["", "All is well."])
+def test_a_verdict_shows_code_as_code_and_markup_as_text(passed):
+    found = net.explore(with_replicas(rounds_the_time, 1), bad=lambda world: False)
+    html = picture(found, passed=passed)._repr_html_()
+    own = picture(found.world, "`<b>` & <i>")._repr_html_()
+
+    assert "<code>return net.now() // 60 &lt; 1</code>" in html
+    assert "`" not in html
+    assert "<code>&lt;b&gt;</code> &amp; &lt;i&gt;" in own
