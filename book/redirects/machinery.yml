@@ -3,6 +3,6 @@ histories: machinery-histories.html
 drawing: top
 for-later-chapters: machinery-states.html
 the-machinery: top
-what-a-model-can-use: own-experiments.html#what-a-model-can-use
-one-run: own-experiments.html#one-run-or-many
-every-order: own-experiments.html#every-order
+what-a-model-can-use: simulation-reference.html#what-a-model-can-use
+one-run: simulation-reference.html#one-run-or-many
+every-order: simulation-reference.html#every-order

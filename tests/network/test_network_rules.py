@@ -50,7 +50,8 @@ async def add_slowly(store):
 
 
 def test_the_reference_lists_every_name_and_option():
-    page = (Path(__file__).parents[2] / "book/own-experiments.ipynb").read_text("utf-8")
+    path = Path(__file__).parents[2] / "book/simulation-reference.md"
+    page = path.read_text("utf-8")
     code = " ".join(page.replace("```", "").split("`")[1::2])
     options = [
         f"{name}="

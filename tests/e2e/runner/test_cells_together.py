@@ -12,7 +12,7 @@ from ..pressing import expect_in_view
 pytestmark = NEEDS_RUNNER
 
 PAGE = "book/own-experiments.html"
-MODEL, SAMPLE, PICTURE, SEARCH = range(4)
+MODEL, SAMPLE, PICTURE, TABLE, SEARCH = range(5)
 LABEL = "without your edits"
 
 
@@ -70,9 +70,9 @@ def visit(open_context, server):
 
 def test_a_link_carries_the_edits_above_its_cell(visit):
     sender, recipient = visit(), visit()
-    sender.edit(MODEL, "w=2, r=2", "w=3, r=3")
-    sender.edit(SAMPLE, "runs=2000", "runs=200")
-    recipient.edit(SAMPLE, "print(", "len(")
+    sender.edit(MODEL, "w=1, r=2", "w=3, r=3")
+    sender.edit(SAMPLE, "runs=300", "runs=200")
+    recipient.edit(SAMPLE, "summarize(", "len(")
 
     recipient.page.goto(sender.link(SAMPLE))
     offered = recipient.page.locator(".run-notice pre")
@@ -80,7 +80,8 @@ def test_a_link_carries_the_edits_above_its_cell(visit):
     recipient.button("Use this code").click()
     recipient.page.wait_for_url(lambda url: "#" not in url)
 
-    expect(recipient.run(SAMPLE)).to_contain_text(re.compile("^0% of reads"))
+    expect(recipient.run(SAMPLE)).to_contain_text("200 runs")
+    expect(recipient.cell(SAMPLE).locator(".run-yours td")).to_have_text("0%")
     expect(recipient.cell(SAMPLE).locator(".run-notice")).to_contain_text("len(")
 
 
@@ -94,8 +95,8 @@ def test_a_link_carries_and_resets_only_what_its_result_depends_on(visit):
     sender, recipient = visit(), visit()
     sender.edit(PICTURE, "picture(", "# the sender's\npicture(")
     sender.edit(SEARCH, "n=3", "n=4")
-    recipient.edit(MODEL, "w=2, r=2", "w=3, r=3")
-    recipient.edit(SAMPLE, "runs=2000", "runs=200")
+    recipient.edit(MODEL, "w=1, r=2", "w=3, r=3")
+    recipient.edit(SAMPLE, "runs=300", "runs=200")
 
     recipient.page.goto(sender.link(SEARCH))
     offer = recipient.page.locator(".run-notice")
@@ -108,7 +109,7 @@ def test_a_link_carries_and_resets_only_what_its_result_depends_on(visit):
 
 def test_a_link_from_an_earlier_release_resets_no_cell_above(visit):
     notebook = visit()
-    notebook.edit(MODEL, "w=2, r=2", "w=3, r=3")
+    notebook.edit(MODEL, "w=1, r=2", "w=3, r=3")
     cell = notebook.cell(SAMPLE).get_attribute("data-cell")
     link = notebook.page.evaluate(
         "(cell) => savedWork.linkToCode({ cell, code: 'cluster()', others: {} })", cell
@@ -122,7 +123,7 @@ def test_a_link_from_an_earlier_release_resets_no_cell_above(visit):
 
 def test_only_outputs_that_depend_on_an_edit_are_labeled(visit):
     notebook = visit()
-    notebook.edit(SAMPLE, "runs=2000", "runs=200")
+    notebook.edit(SAMPLE, "runs=300", "runs=200")
 
     expect(notebook.cell(PICTURE)).to_contain_text(LABEL)
     expect(notebook.cell(SEARCH)).not_to_contain_text(LABEL)
@@ -155,7 +156,7 @@ def test_what_is_stored_below_an_edit_is_labeled_after_a_reload(visit):
     notebook.edit(PICTURE, "seed=", "seed=1 + ")
     expect(outputs.first).not_to_contain_text(LABEL)
 
-    notebook.edit(MODEL, "w=2, r=2", "w=3, r=3")
+    notebook.edit(MODEL, "w=1, r=2", "w=3, r=3")
     expect(labeled).to_have_count(outputs.count())
     notebook.page.reload()
     expect(labeled).to_have_count(outputs.count())
@@ -169,8 +170,11 @@ def test_what_is_stored_below_an_edit_is_labeled_after_a_reload(visit):
 def test_the_verdict_is_about_the_run_that_is_drawn(visit):
     notebook = visit()
     # Only the sample has the crash, so its stale run isn't the one that is drawn.
-    notebook.edit(MODEL, "import Server", "import Crash, Server")
-    notebook.edit(SAMPLE, "runs=2000", 'runs=200, faults=[Crash("r3", at=0)]')
+    notebook.edit(MODEL, "w=1, r=2", "w=1, r=1")
+    crash = 'faults=[Crash("r3", at=0)]'
+    imported = "from locks_and_quorums.network import Crash"
+    sampled = f"{imported}\nrows = sample(cluster, measure, {crash},"
+    notebook.edit(SAMPLE, "rows = sample(cluster, measure,", sampled)
     both = 'print(row["stale"], world.results["Ann"]["stale"])'
     notebook.edit(PICTURE, "picture(", f"{both}\npicture(")
 
@@ -189,7 +193,7 @@ def test_the_verdict_is_that_of_the_readers_measure(visit):
     caption = notebook.run(PICTURE).locator("figcaption")
     expect(caption).to_contain_text("missed her own write")
 
-    crash = 'faults=[Crash(f"r{n}", at=0) for n in range(1, 5)], seed='
+    crash = 'faults=[Crash(f"r{n}", at=0) for n in range(1, 3)], seed='
     code = notebook.cell(PICTURE).locator(".cell_input pre").text_content()
     edited = code.replace("import run", "import Crash, run").replace("seed=", crash)
     notebook.edit(PICTURE, code.removesuffix("\n"), edited)
@@ -205,6 +209,15 @@ def test_the_verdict_does_not_depend_on_the_clients_name(visit):
     caption = notebook.run(PICTURE).locator("figcaption")
 
     expect(caption).to_contain_text("missed her own write")
+
+
+def test_the_table_is_that_of_the_readers_model(visit):
+    notebook = visit()
+    notebook.edit(MODEL, "n=3", "n=2")
+
+    stale = notebook.run(TABLE).locator("td:nth-child(3)")
+
+    expect(stale).to_have_text([re.compile("[1-9].*%"), "0%", "0%", "0%"])
 
 
 def test_discarding_a_links_code_keeps_the_draft_that_it_replaced(visit):
