@@ -36,6 +36,13 @@ class Estimate(NamedTuple):
         text = f"{rounded:z,.{decimals}f}"
         return text.rstrip("0").rstrip(".") if decimals else text
 
+    def with_a_digit(self) -> Estimate:
+        """Keep the first digit, or a long tail would turn 20 into "<100"."""
+        if not self.value or not isfinite(self.value):
+            return self
+        first = 10.0 ** floor(log10(abs(self.value)))
+        return Estimate(self.value, min(self.margin, first))
+
     @property
     def step(self) -> float:
         """The unit to round to. It's finer than 1 only to give a few digits."""
@@ -90,8 +97,8 @@ def summarize(
     ]
     sizes = {len(group) for group in groups.values()}
     has_zero = any(row[name] == "0%" for row in summary for name in shares)
-    notes = [ROUNDED, *[UNSEEN] * has_zero] if max(sizes) > 1 else []
-    sentences = [*filter(None, [caption]), _count(sizes, bool(by)), *notes]
+    notes = [_count(sizes, bool(by)), ROUNDED, *[UNSEEN] * has_zero]
+    sentences = [*filter(None, [caption]), *(notes if max(sizes) > 1 else [])]
     shown = table(summary, " ".join(sentences), bars=[each[0] for each in figures])
     shown.small_print = tuple(sentences[1:])
     shown.full_bars = {
@@ -129,8 +136,7 @@ def _values(name: str, rows: list[Row]) -> list[float]:
 
 def _count(sizes: set[int], has_settings: bool) -> str:
     count = " to ".join(f"{size:,}" for size in sorted({min(sizes), max(sizes)}))
-    runs = "run" if count == "1" else "runs"
-    return f"{count} {runs}{' at each setting' * has_settings}."
+    return f"{count} runs{' at each setting' * has_settings}."
 
 
 def _average(values: list[float]) -> Estimate:
@@ -143,7 +149,7 @@ def _average(values: list[float]) -> Estimate:
 
 
 def _mean(values: list[float]) -> str:
-    return str(_average(values))
+    return str(_average(values).with_a_digit())
 
 
 def _share(values: list[float]) -> str:
@@ -163,4 +169,4 @@ def _p99(values: list[float]) -> str:
     place = ceil(0.99 * count) - 1
     spread = round(sqrt(count * 0.99 * 0.01))  # a standard error, in places
     margin = ranked[min(place + spread, count - 1)] - ranked[place - spread]
-    return str(Estimate(ranked[place], margin))
+    return str(Estimate(ranked[place], margin).with_a_digit())

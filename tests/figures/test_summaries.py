@@ -73,6 +73,11 @@ def test_an_exact_value_keeps_its_digits(values, text):
     assert figure(values) == text
 
 
+def test_a_long_tail_leaves_a_time_its_first_digit():
+    assert figure([21] * 397 + [500] * 3, "p99") == "20"
+    assert figure([1] * 99 + [2000]) == "20"
+
+
 def test_rates_share_a_scale_and_other_columns_have_their_own():
     rows = [{"n": n, "lost": k < n, "ms": 1000 * n} for n in (1, 2) for k in range(4)]
 

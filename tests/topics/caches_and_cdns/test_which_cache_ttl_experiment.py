@@ -77,16 +77,16 @@ def test_nothing_is_stale_if_the_delete_arrives():
     names = names_after(('[Cut("Bob", "Cache")]', "[]"), TWO_MINUTES)
 
     assert not any(row["stale s"] for row in names["rows"])
-    assert SECTION.explorer(names).experiment(30).alt.endswith(": none.")
+    assert SECTION.explorer(names).experiment(30).alt.startswith("No old price")
 
 
 def test_the_limit_moves_the_lines_and_not_the_axes():
     sweep = SECTION.explorer(names_after(seed=0)).experiment
     limits = set()
 
-    for limit, ttls in (0, "10, 60, 120, 300"), (90, "120, 300"), (150, "300"):
+    for limit, ttl in (0, 10), (90, 120), (150, 300):
         chart = sweep(limit)
-        assert chart.alt.endswith(f" s: {ttls}.")
+        assert chart.alt.endswith(f"as short as {ttl} s.")
         limits |= {(each.get_xlim(), each.get_ylim()) for each in chart.figure.axes}
     assert len(limits) == 1
 

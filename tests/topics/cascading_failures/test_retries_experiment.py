@@ -69,9 +69,9 @@ def test_shedding_load_replaces_headroom_but_backoff_does_not():
 @pytest.mark.parametrize(
     ("edits", "endings"),
     [
-        ([], {0: "100 requests per second: none.", 60: ": 1, 2.", 80: ", 3, 4."}),
-        ([SHEDDING], {20: "80 requests per second: 1, 2, 3, 4.", 75: ", 4."}),
-        ([("range(91)", "range(300)")], {20: ": 1.", 53: ": 1, 2."}),
+        ([], {0: "stays down.", 60: "up to 2 attempts.", 80: "up to 4 attempts."}),
+        ([SHEDDING], {20: "up to 4 attempts.", 75: "up to 4 attempts."}),
+        ([("range(91)", "range(300)")], {20: "without retries.", 53: "2 attempts."}),
     ],
 )
 def test_the_caption_follows_the_slider_and_the_axes_stay(edits, endings):

@@ -75,6 +75,7 @@ def test_without_a_hot_key_only_more_shards_help():
 
     assert plans[0, 50]["speedup"] > 40
     assert plans[10, 50]["speedup"] == pytest.approx(plans[0, 50]["speedup"], abs=1)
+    assert plans[10_000, 100]["speedup"] < 1.2 * plans[0, 100]["speedup"]
 
 
 def test_more_buckets_help_writes_and_cost_reads():
@@ -100,9 +101,9 @@ def test_the_axes_stay_and_hold_every_result(edits):
 @pytest.mark.parametrize(
     ("edits", "percent", "says"),
     [
-        ([], 10, "is 27. Keys to salt for it: 10."),
-        ([], 80, "is 9. Keys to salt for it: 0."),
-        ([RANGES], 0, "is 40. Keys to salt for it: 10,000."),
+        ([], 10, "salts 10 keys, for a speedup of 27."),
+        ([], 80, "salts 0 keys, for a speedup of 9."),
+        ([RANGES], 0, "salts 10,000 keys, for a speedup of 40."),
         ([("50, 100)", "50, 200)")], 0, "on 200 shards"),
     ],
 )
