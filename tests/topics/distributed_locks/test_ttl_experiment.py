@@ -31,8 +31,8 @@ def test_every_row_matches_a_direct_calculation():
     for row in names["rows"]:
         fault = row["fault"]
         expiry, bob_reads = takeover(row["ttl"], fault.at)
-        if "wait" in row:
-            assert row["wait"] == pytest.approx(bob_reads - fault.at)
+        if "wait s" in row:
+            assert row["wait s"] == pytest.approx(bob_reads - fault.at)
         else:
             resumes = fault.at + fault.duration
             is_lost = resumes > expiry and bob_reads < max(60, resumes)
@@ -44,11 +44,12 @@ def test_every_row_matches_a_direct_calculation():
 def test_the_answer_holds_for_other_seeds(seed):
     _, names = SECTION.experiment(("runs=300", f"runs=300, seed={seed}"))
     sweep = SECTION.explorer(names).experiment
-    waits = names["runs"].groupby("ttl")["wait"]
+    waits = names["runs"].groupby("ttl")["wait s"]
 
     assert sweep(20).alt.endswith(": 10, 20.")
-    assert sweep(200).alt.endswith(": 10, 20, 30, 60, 120.")
-    assert waits.max()[30] < 45 < waits.mean()[60]
+    assert sweep(130).alt.endswith(": 10, 20, 30, 60, 120.")
+    assert all(wait <= ttl + 10 for ttl, wait in waits.max().items())
+    assert waits.mean()[60] > 45
     # A lease has five sixths of its TTL left on average, and polling adds about 5.
     for ttl, wait in waits.mean().items():
         assert wait == pytest.approx(5 / 6 * ttl + 5, abs=1 + ttl / 20)
@@ -74,7 +75,7 @@ def test_without_renewal_a_job_that_outlasts_its_lease_always_loses_an_update():
 def test_a_worker_that_never_takes_over_is_not_given_a_short_wait():
     _, names = SECTION.experiment(FEWER, ("await sleep(10)", "return None"))
 
-    assert {row["wait"] for row in names["rows"] if "wait" in row} == {inf}
+    assert {row["wait s"] for row in names["rows"] if "wait s" in row} == {inf}
 
 
 def test_the_axes_stay_where_they_are():

@@ -74,6 +74,7 @@ def test_waiting_makes_stale_reads_rare_on_axes_that_stay(names):
         assert_is_likely(count, calculated(1, 1, wait)["stale"].mean())
         assert chart.figure.axes[0].patches[0].get_height() == 100 * count / RUNS
     assert 0 < count < 0.05 * RUNS
+    assert charts[40].figure.axes[0].patches[3].get_height() < 1  # W = 1 and R = 2
     first, last = ([a.viewLim.bounds for a in c.figure.axes] for c in charts.values())
     assert first == last
 

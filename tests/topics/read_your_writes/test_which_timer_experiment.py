@@ -53,7 +53,7 @@ def test_the_timer_moves_the_lines_and_not_the_axes():
         stale, load = (list(each.lines[0].get_ydata()) for each in chart.figure.axes)
         assert stale == [max(0, lag - timer) for lag in range(1, 61)]
         assert load == [timer] * 60
-        assert f"{60 - timer} stale reads and the leader {timer} to" in chart.alt
-        assert "A token gives her 0 and the leader 60." in chart.alt
+        assert f"at least {timer} reads, and up to {60 - timer} are" in chart.alt
+        assert "as few as 1, and 0 are stale." in chart.alt
         limits |= {(each.get_xlim(), each.get_ylim()) for each in chart.figure.axes}
     assert len(limits) == 1

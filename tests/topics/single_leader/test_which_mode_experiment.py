@@ -83,7 +83,8 @@ def test_a_synchronous_model_turns_the_first_mode_into_the_second():
 
     for name in "lost", "failed", "ms":
         assert column(names, "nobody", name) == column(names, "f1", name)
-    assert "lost orders: none." in SECTION.explorer(names).experiment(100).alt
+    chart = SECTION.explorer(names).experiment(100)
+    assert not any(bar.get_height() for bar in chart.figure.axes[0].patches)
 
 
 def test_a_client_that_takes_a_timeout_for_success_loses_orders_in_any_mode():
@@ -96,7 +97,7 @@ def test_the_deadline_moves_the_bars_and_not_the_axes():
     sweep = SECTION.explorer(names_after(seed=0)).experiment
     short, long = sweep(100), sweep(500)
 
-    assert 'lost orders: "nobody".' in short.alt
+    assert "waiting for either missed the 100 ms" in short.alt
     for chart, one in (short, lacks_copy(after=97)), (long, DOWN):
         heights = [bar.get_height() / 100 for bar in chart.figure.axes[1].patches]
         assert heights == pytest.approx(list(blocked(one).values()), abs=0.06)
