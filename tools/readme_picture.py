@@ -70,7 +70,7 @@ def main() -> None:
         save(retry_storm(desktop, address), "screenshot.png")
         desktop.close()
         phone = browser.new_page(
-            viewport={"width": 400, "height": 1200}, device_scale_factor=2
+            viewport={"width": 400, "height": 1400}, device_scale_factor=2
         )
         save(lock_model(phone, address), "model.png")
         tablet = browser.new_page(

@@ -67,20 +67,20 @@ def test_shedding_load_replaces_headroom_but_backoff_does_not():
 
 
 @pytest.mark.parametrize(
-    ("edits", "endings"),
+    ("edits", "captions"),
     [
-        ([], {0: "stays down.", 60: "up to 2 attempts.", 80: "up to 4 attempts."}),
-        ([SHEDDING], {20: "up to 4 attempts.", 75: "up to 4 attempts."}),
-        ([("range(91)", "range(300)")], {20: "without retries.", 53: "2 attempts."}),
+        ([], {0: "stays down.", 60: "at 2. Then 0.04%", 80: "at 4."}),
+        ([SHEDDING], {20: "at 4.", 75: "at 4."}),
+        ([("range(91)", "range(300)")], {20: "at 1.", 53: "at 2."}),
     ],
 )
-def test_the_caption_follows_the_slider_and_the_axes_stay(edits, endings):
+def test_the_caption_follows_the_slider_and_the_axes_stay(edits, captions):
     explorer = SECTION.explorer(SECTION.experiment(*edits)[1])
     limits = set()
-    for spare, ending in endings.items():
+    for spare, says in captions.items():
         chart = explorer.experiment(spare)
         limits.add(tuple(axes.viewLim.bounds for axes in chart.figure.axes))
 
-        assert chart.alt.endswith(ending)
+        assert says in chart.alt
         assert all(axes.dataLim.y1 < axes.viewLim.y1 for axes in chart.figure.axes)
     assert len(limits) == 1
