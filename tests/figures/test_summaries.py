@@ -40,10 +40,12 @@ def test_it_groups_and_skips_missing_values_as_pandas_does():
         (3330, 10_000, "33%"),
         (12, 400, "3%"),
         (0, 400, "0%"),
-        (1, 400, "<0.5%"),
+        (1, 400, "<1%"),
         (399, 400, ">99%"),
         (400, 400, "100%"),
         (31, 10_000, "0.3%"),
+        (19_980, 20_000, "99.9%"),
+        (19_998, 20_000, "99.99%"),
     ],
 )
 @pytest.mark.parametrize("kind", [bool, np.bool_])
@@ -71,6 +73,30 @@ def test_a_rounded_rate_is_seldom_more_than_a_step_from_the_truth():
 )
 def test_an_exact_value_keeps_its_digits(values, text):
     assert figure(values) == text
+
+
+def test_a_mean_near_its_limit_keeps_what_sets_it_apart():
+    rng = random.Random(0)
+
+    assert figure([rng.gauss(99.9, 0.01) for _ in range(1000)]).startswith("99.9")
+    assert figure([1] * 996 + [0] * 4) == ">0.99"
+
+
+def test_close_settings_keep_their_own_labels():
+    rows = [{"loss": loss, "x": 1} for loss in (0.0001, 0.0005, 0.00125, 0.1 + 0.2)]
+
+    labels = [row[0] for row in summarize(rows, by="loss", mean="x").rows]
+
+    assert labels == ["0.0001", "0.0005", "0.00125", "0.3"]
+
+
+def test_the_caption_says_when_a_column_leaves_runs_out():
+    rows = [{"ms": 4 if n < 30 else None, "failed": n >= 30} for n in range(100)]
+
+    caption = summarize(rows, mean=["ms", "failed"]).caption
+
+    assert "100 runs." in caption
+    assert caption.endswith("Fewer runs count for ms (30).")
 
 
 def test_a_long_tail_leaves_a_time_its_first_digit():
@@ -105,7 +131,7 @@ def test_no_failure_is_not_called_a_pass_and_text_stays_text():
         ([{"x": 1}], {}, "name a column"),
         ([{"x": 1}], {"mean": "y"}, r"'y'.*\['x'\]"),
         ([{"x": "3"}], {"mean": "x"}, "holds '3'"),
-        ([{"x": 1}] * 99, {"p99": "x"}, "at least 100 runs"),
+        ([{"x": 1}] * 99, {"p99": "x"}, "at least 100 values"),
     ],
 )
 def test_bad_input_says_what_is_wrong(rows, options, says):

@@ -74,10 +74,17 @@ def test_restarting_the_ttl_on_reads_keeps_the_old_price_to_the_end():
 
 
 def test_nothing_is_stale_if_the_delete_arrives():
-    names = names_after(('[Cut("Bob", "Cache")]', "[]"), TWO_MINUTES)
+    names = names_after(("MissesDeletes(ttl)", "CacheServer(ttl)"), TWO_MINUTES)
 
     assert not any(row["stale s"] for row in names["rows"])
     assert SECTION.explorer(names).experiment(30).alt.startswith("No old price")
+
+
+def test_deleting_first_does_not_keep_the_price_from_changing():
+    update, delete = "    await database.update(price)\n", "    await cache.delete()\n"
+    names = names_after((update + delete, delete + update), TWO_MINUTES)
+
+    assert max(row["stale s"] for row in names["rows"]) > 60
 
 
 def test_the_limit_moves_the_lines_and_not_the_axes():

@@ -78,6 +78,25 @@ def test_a_worker_that_never_takes_over_is_not_given_a_short_wait():
     assert {row["wait s"] for row in names["rows"] if "wait s" in row} == {inf}
 
 
+@pytest.mark.parametrize(
+    "edit",
+    [
+        ("    renewing.cancel()\n", ""),
+        (
+            '"Redis": redis,',
+            '"Redis": redis, "Cal": worker("Cal", redis, storage, ttl, job),',
+        ),
+        ("await redis.renew(name, ttl)", "pass"),
+    ],
+)
+def test_the_wait_ends_when_the_next_job_starts_whatever_follows(edit):
+    _, names = SECTION.experiment(FEWER, edit)
+
+    crashes = [row for row in names["rows"] if "wait s" in row]
+    assert crashes
+    assert all(0 <= row["wait s"] <= row["ttl"] + 10 for row in crashes)
+
+
 def test_the_axes_stay_where_they_are():
     _, names = SECTION.experiment(FEWER)
     sweep = SECTION.explorer(names).experiment
