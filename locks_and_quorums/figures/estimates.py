@@ -23,8 +23,8 @@ def p99(values: list[float]) -> str:
     """Return the value that 99% of the values don't exceed."""
     if (count := len(values)) < FEWEST_FOR_P99:
         raise ValueError(
-            f"a 99th percentile needs at least {FEWEST_FOR_P99} values at each setting, "
-            f"but one has {count}. Make more runs"
+            f"a 99th percentile needs at least {FEWEST_FOR_P99} values at each "
+            f"setting, but one has {count}. Make more runs"
         )
     ranked = sorted(values)
     place = ceil(0.99 * count) - 1
