@@ -12,7 +12,7 @@ WITH_FAULT = (
     "    measure,\n",
     '    lambda world: measure(world) | {"fault": world.faults[0]},\n',
 )
-FEWER = ("runs=300", "runs=60")
+FEWER = ("runs=200", "runs=60")
 
 
 def takeover(ttl, at):
@@ -42,7 +42,7 @@ def test_every_row_matches_a_direct_calculation():
 
 @pytest.mark.parametrize("seed", [0, 1, 2])
 def test_the_answer_holds_for_other_seeds(seed):
-    _, names = SECTION.experiment(("runs=300", f"runs=300, seed={seed}"))
+    _, names = SECTION.experiment(("runs=200", f"runs=200, seed={seed}"))
     sweep = SECTION.explorer(names).experiment
     waits = names["runs"].groupby("ttl")["wait s"]
 
