@@ -1,7 +1,7 @@
 // Readers who leave the plan in the middle of a day. It runs after imperfect_readers.js,
 // and uses its helpers. test_plan_promises.py describes a reader.
 /* global input, catalog, save, follow, cardOf, setClock, startStudying, studyFor */
-/* global setDate, currentPlan, isoDay, nextItem, setPlanMark, whatWontFit */
+/* global setDate, currentPlan, isoDay, nextItem, setPlanMark, linesLeftOut */
 /* global progressSoFar */
 
 const enter = (id, value) =>
@@ -48,7 +48,7 @@ const DETOURS = {
     enter("worked-problems", chosen.map(({ page }) => page).join(", ") || "none");
   },
   "take advice"(plan, luck) {
-    const { lines } = whatWontFit(catalog, plan);
+    const lines = linesLeftOut(plan);
     const advice = /fit at (?:(\d+)\shr\s)?(?:(\d+)\smin)?/;
     const line = oneOf(
       lines.filter((each) => advice.test(each)),
@@ -76,7 +76,7 @@ function snapshotOf(plan) {
     today: tasksIn(plan.today),
     later: plan.later.map(({ items }) => tasksIn(items)),
     leftOut: plan.leftOut.map(describe),
-    lines: whatWontFit(catalog, plan, 0).lines,
+    lines: linesLeftOut(plan, 0),
   };
 }
 

@@ -13,8 +13,8 @@ function chance(text) {
   return (Math.imul(hash, 2654435761) >>> 0) / 2 ** 32;
 }
 
-function setClock(day, hour) {
-  const now = new Date(2027, 0, 4 + day, hour).getTime();
+function setClock(day, hour, minute = 0) {
+  const now = new Date(2027, 0, 4 + day, hour, minute).getTime();
   Date.now = () => now;
 }
 

@@ -370,7 +370,7 @@ def test_what_would_fit_does_once_the_minutes_are_entered(detours):
     advised = [each for each in detours if "advice" in each]
     assert len(advised) > READERS / 6
     for each in advised:
-        if "One would" in each["advice"]:
+        if re.search("One (more )?would", each["advice"]):
             before, after = (
                 [task["kind"] for task in planned(each[when])].count("mock")
                 for when in ("before", "after")

@@ -47,13 +47,13 @@ def test_each_quiz_has_a_row_with_its_name_and_score():
 def test_the_advice_says_what_one_more_mock_interview_would_take():
     [(line, counts)] = after_the_quiz("""
         STEPS.score("design-auction", 0.3);
-        const { lines } = whatWontFit(catalog, currentPlan(catalog));
+        const lines = linesLeftOut(currentPlan(catalog));
         const counts = [45, 60].map((each) =>
           currentPlan(catalog, each).leftOut.filter(isMock).length);
         console.log(JSON.stringify([lines.at(-1), counts]));""")
 
     assert counts == [2, 1]
-    assert "One would fit at 1 hr a day" in " ".join(line.split())
+    assert "One more would fit at 1 hr a day" in " ".join(line.split())
 
 
 def test_what_wont_fit_names_topics_and_lists_a_mocks_points_apart():
@@ -61,7 +61,7 @@ def test_what_wont_fit_names_topics_and_lists_a_mocks_points_apart():
         STEPS.score("design-ride-matching", 0);
         save("setting", "minutes-per-day", { at: 1, value: "10" });
         setDate(2);
-        console.log(JSON.stringify(whatWontFit(catalog, currentPlan(catalog)).lines));
+        console.log(JSON.stringify(linesLeftOut(currentPlan(catalog))));
     """)
 
     (topics,) = [line for line in lines if "topics you missed" in line]

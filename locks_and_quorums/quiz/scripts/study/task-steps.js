@@ -54,12 +54,17 @@ const readingStep = ({ hrefOf, anchorBelow }, anchor, name) => ({
 /** @type {(places: Places) => Step} */
 const inShortStep = (places) => readingStep(places, "in-short", "“In short”");
 
+/** @type {(places: Places) => Step} */
+export const simulationStep = ({ simulationHref }) => ({
+  href: simulationHref,
+  text: "Try the simulation",
+  rest: " for a few minutes",
+});
+
 /** @type {(task: Task, places: Places) => Step[]} */
 function openingSteps({ withSimulation, isRevisit }, places) {
-  if (!withSimulation) return isRevisit ? [] : [inShortStep(places)];
-  const href = places.simulationHref;
-  const simulation = { href, text: "Try the simulation", rest: " for a few minutes" };
-  return [simulation, inShortStep(places)];
+  if (withSimulation) return [simulationStep(places), inShortStep(places)];
+  return isRevisit ? [] : [inShortStep(places)];
 }
 
 /**
@@ -89,7 +94,7 @@ function sectionSteps(anchors, places) {
 export function taskSteps(task, places, questionFor) {
   if (task.kind === "summary") {
     const answer = readingStep(places, "in-an-interview", "the interview answer");
-    return [inShortStep(places), answer];
+    return [...openingSteps(task, places), answer];
   }
   const { misses = [] } = task;
   const open = misses.filter(({ isCleared, isRetried }) => !isCleared && !isRetried);
