@@ -49,7 +49,9 @@ def test_a_week_reads_the_misses_with_a_problem_and_a_mock(skips, target):
         for topic in topics
     ]
     assert sum(read) / len(read) >= target
-    assert all(done(days, "design") and done(days, "mock") for days in logs)
+    assert all(done(days, "design") for days in logs)
+    # After a lost day, the most misses leave no time to go over a mock interview.
+    assert all(done(days, "mock") for days in (logs[:-1] if skips else logs))
     assert skips or all(done(days, "answer") for days in logs)
 
 

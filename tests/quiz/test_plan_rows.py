@@ -121,3 +121,42 @@ def test_without_a_date_the_days_ahead_name_the_next_days_misses(minutes):
 
     assert all(real for _, real in days)
     assert [foreseen for foreseen, _ in days] == [real for _, real in days]
+
+
+def test_what_wont_fit_links_each_missed_topic_and_mock_interview():
+    [(lines, misses)] = after_the_quiz("""
+        save("setting", "minutes-per-day", { at: 1, value: "20" });
+        setDate(3);
+        const plan = currentPlan(catalog);
+        const misses = plan.leftOut.flatMap(({ misses = [] }) => misses)
+          .map(({ page, anchor }) => `${catalog.pages[page].href}#${anchor}`);
+        console.log(JSON.stringify([whatWontFit(catalog, plan).lines, misses]));""")
+
+    topics, mocks = ([each["href"] for each in lines[n]["links"]] for n in (0, -1))
+    assert misses
+    assert topics == misses
+    assert "design-ride-matching.ipynb" in mocks
+
+
+@pytest.mark.parametrize(("days", "cut"), [(7, 12), (30, 0), ("null", 0)])
+def test_what_wont_fit_lists_the_core_lessons_that_were_cut(days, cut):
+    [folds] = after_the_quiz(f"""
+        startStudying({{ first: {days}, minutes: 45 }});
+        console.log(JSON.stringify(whatWontFit(catalog, currentPlan(catalog)).folds));""")
+
+    lessons = [each for each in folds if "core lesson" in each["label"]]
+    assert sum(len(each["links"]) for each in lessons) == cut
+
+
+def test_a_miss_in_review_does_not_count_todays_reading_twice():
+    before, after = after_the_quiz("""
+        setDate(4);
+        const sittings = () => currentPlan(catalog).later.map(({ items }) =>
+          items.flatMap(({ task }) => (task?.kind === "mock" ? task.id : [])));
+        save("setting", "minutes-per-day", { at: 1, value: "60" });
+        console.log(JSON.stringify(sittings()));
+        answer(cardOf("A1"), false, { source: "review" });
+        console.log(JSON.stringify(sittings()));""")
+
+    assert any(before)
+    assert after == before
