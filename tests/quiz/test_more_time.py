@@ -104,7 +104,9 @@ def test_the_same_work_never_needs_fewer_minutes_a_day_once_a_day_has_gone(seeds
         for line in (line for day in days for line in day["advice"]):
             work = line["label"], str(line["links"])
             if before := said.get(work):
-                assert minutes_advised(before) <= minutes_advised(line["advice"]), reader
+                assert minutes_advised(before) <= minutes_advised(line["advice"]), (
+                    reader
+                )
                 assert "take about" not in before or before == line["advice"], reader
                 compared += "fit at" in line["advice"]
             said[work] = line["advice"]
@@ -114,7 +116,9 @@ def test_the_same_work_never_needs_fewer_minutes_a_day_once_a_day_has_gone(seeds
 def promises_of(days):
     """Yield each card that names a day outright, and whether its topic is next asked then."""
     for n, day in enumerate(days):
-        for card in (each for each in day["cards"] if 0 < each["ahead"] < len(days) - n):
+        for card in (
+            each for each in day["cards"] if 0 < each["ahead"] < len(days) - n
+        ):
             then = days[n + card["ahead"]]
             between = days[n + 1 : n + card["ahead"]]
             if any(c["id"] == card["id"] for each in between for c in each["cards"]):
