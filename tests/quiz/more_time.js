@@ -29,7 +29,7 @@ function followDay(reader, day) {
     plan.histories.map(({ topic, tries }) => [topic.id, tries.length]),
   );
   setClock(day, 11);
-  for (const item of reader.isIdle ? [] : plan.today.filter(({ done }) => !done)) {
+  for (const item of plan.today.filter(({ done }) => !done && !reader.isIdle)) {
     const { kind, task } = item;
     if (kind === "review" && reader.readsCards) {
       log.cards = answerCards(reader, day, item);

@@ -114,11 +114,10 @@ def test_the_same_work_never_needs_fewer_minutes_a_day_once_a_day_has_gone(seeds
 
 
 def promises_of(days):
-    """Yield each card that names a day outright, and whether its topic is next asked then."""
+    """Yield each card that names a day outright, and whether that came true."""
     for n, day in enumerate(days):
-        for card in (
-            each for each in day["cards"] if 0 < each["ahead"] < len(days) - n
-        ):
+        dated = [each for each in day["cards"] if 0 < each["ahead"] < len(days) - n]
+        for card in dated:
             then = days[n + card["ahead"]]
             between = days[n + 1 : n + card["ahead"]]
             if any(c["id"] == card["id"] for each in between for c in each["cards"]):

@@ -142,7 +142,8 @@ def test_what_wont_fit_links_each_missed_topic_and_mock_interview():
 def test_what_wont_fit_lists_the_core_lessons_that_were_cut(days, cut):
     [folds] = after_the_quiz(f"""
         startStudying({{ first: {days}, minutes: 45 }});
-        console.log(JSON.stringify(whatWontFit(catalog, currentPlan(catalog)).folds));""")
+        const {{ folds }} = whatWontFit(catalog, currentPlan(catalog));
+        console.log(JSON.stringify(folds));""")
 
     lessons = [each for each in folds if "core lesson" in each["label"]]
     assert sum(len(each["links"]) for each in lessons) == cut

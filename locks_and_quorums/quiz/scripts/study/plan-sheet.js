@@ -6,7 +6,8 @@ const SHEET_MINUTES_PER_TOPIC = 0.6;
 /** @typedef {import("./planner.js").Situation} Situation */
 
 /** @type {(count: number) => number} */
-const minutesToRead = (count) => Math.max(1, Math.ceil(count * SHEET_MINUTES_PER_TOPIC));
+const minutesToRead = (count) =>
+  Math.max(1, Math.ceil(count * SHEET_MINUTES_PER_TOPIC));
 
 /** @type {(situation: Situation) => number} */
 function minutesForCore({ pages, topics }) {
