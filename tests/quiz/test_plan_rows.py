@@ -151,13 +151,13 @@ def test_what_wont_fit_lists_the_core_lessons_that_were_cut(days, cut):
 
 def test_a_miss_in_review_does_not_count_todays_reading_twice():
     before, after = after_the_quiz("""
-        setDate(4);
-        const sittings = () => currentPlan(catalog).later.map(({ items }) =>
-          items.flatMap(({ task }) => (task?.kind === "mock" ? task.id : [])));
-        save("setting", "minutes-per-day", { at: 1, value: "60" });
-        console.log(JSON.stringify(sittings()));
+        setDate(3);
+        const hasMock = (minutes) => currentPlan(catalog, minutes).later
+          .some(({ items }) => items.some(({ task }) => task?.kind === "mock"));
+        const print = () => console.log(JSON.stringify([60, 70, 80, 90].map(hasMock)));
+        print();
         answer(cardOf("A1"), false, { source: "review" });
-        console.log(JSON.stringify(sittings()));""")
+        print();""")
 
     assert any(before)
     assert after == before
