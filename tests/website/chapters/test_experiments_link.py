@@ -1,4 +1,6 @@
-"""Every Run it yourself ends in a link to Your own experiments, in both editions."""
+"""A chapter's experiment, or else its model, ends in a link to Your own experiments."""
+
+import json
 
 import pytest
 from bs4 import BeautifulSoup
@@ -12,10 +14,20 @@ PUBLISHED = [name for name in CHAPTERS if name != "template-chapter"]
 LINK = "[Your own experiments](own-experiments.ipynb)"
 
 
+def heading_before_the_link(name):
+    cells = json.loads((ROOT / f"book/{name}.ipynb").read_bytes())["cells"]
+    tagged = [c for c in cells if "experiment" in c["metadata"].get("tags", ())]
+    lines = [line for cell in tagged for line in cell["source"]]
+    headings = (line[3:].strip() for line in lines if line.startswith("## "))
+    return next(headings, "Run it yourself")
+
+
 def test_on_the_site(site):
     for name in PUBLISHED:
         page = BeautifulSoup((site / f"book/{name}.html").read_bytes(), "html.parser")
-        last = page.select("#run-it-yourself > p")[-1]
+        title = heading_before_the_link(name)
+        [heading] = [h for h in page.select("section > h2") if title in h.text]
+        last = heading.find_next_siblings("p")[-1]
 
         assert last.a["href"] == "own-experiments.html", name
 
@@ -26,6 +38,7 @@ def test_in_jupyter():
     for name in PUBLISHED:
         cells = build_notebook(course, course.pages[name])["cells"]
         text = "\n".join(cell["source"] for cell in cells)
-        section = text.partition("## Run it yourself")[2].partition("\n## ")[0]
+        heading = f"## {heading_before_the_link(name)}"
+        section = text.partition(heading)[2].partition("\n## ")[0]
 
         assert section.rstrip().endswith(f"{LINK}."), name
