@@ -68,11 +68,6 @@ class EtcdClient:
         whole_number("seconds", seconds, least=2)  # etcd would round 1 up, silently
         return int(self.call("lease/grant", TTL=seconds)["ID"])
 
-    def keep_alive(self, lease):
-        """Begin the lease's seconds anew; return how many are left, 0 if it is gone."""
-        reply = self.call("lease/keepalive", ID=lease)
-        return int(reply["result"].get("TTL", 0))
-
     def revoke(self, lease):
         """End a lease, and every key under it, now."""
         self.call("lease/revoke", ID=lease)

@@ -103,7 +103,7 @@ class LinkProxy:
         return future.result()
 
     async def _listen(self):
-        self._server = await asyncio.start_server(self._accept, "127.0.0.1", self.port)
+        self._server = await asyncio.start_server(self._carry, "127.0.0.1", self.port)
         self.port = self._server.sockets[0].getsockname()[1]
 
     async def _become(self, state):
@@ -139,17 +139,10 @@ class LinkProxy:
         while self.state == "cut" or not self.admits(who):
             await self._news.wait()
 
-    def _accept(
-        self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter
-    ) -> None:
-        # Python 3.11 logs an error if a task of the server's own is canceled before it
-        # starts. This one is ours, and closes its connection even then.
-        task = asyncio.create_task(self._carry(reader, writer))
+    async def _carry(self, reader, writer):
+        task = asyncio.current_task()
         self._connections.add(task)
         task.add_done_callback(self._connections.discard)
-        task.add_done_callback(lambda _: writer.close())
-
-    async def _carry(self, reader, writer):
         writers = [writer]
         try:
             first, who = b"", None
