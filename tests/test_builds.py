@@ -12,6 +12,8 @@ from manual import suppress_warnings_as_in_the_manual
 
 from locks_and_quorums.quiz.render import READ_AGAIN
 
+pytestmark = pytest.mark.weekly
+
 PARTS = ("book", "locks_and_quorums", "_config.yml", "_toc.yml")
 PARTS += ("LICENSE", "LICENSE-text")
 
@@ -39,7 +41,6 @@ def files_of(pages):
     }
 
 
-@pytest.mark.slow
 def test_two_builds_in_two_folders_are_equal(site, tmp_path, monkeypatch):
     monkeypatch.setenv("PYTHONHASHSEED", "2")  # the other build was left to chance
     elsewhere = copy_of_the_book(tmp_path / "somewhere" / "else")

@@ -7,7 +7,7 @@ import pytest
 from building import ROOT
 from jupyter_client.manager import start_new_kernel
 
-pytestmark = [pytest.mark.slow, pytest.mark.weekly]
+pytestmark = pytest.mark.weekly
 
 MODEL = """\
 from locks_and_quorums.network import Server, run

@@ -99,8 +99,8 @@ def test_a_push_runs_every_half_of_the_slow_tests():
 
 
 @pytest.mark.parametrize("job", ["test/quick", "weekly/prerelease", "weekly/macos"])
-def test_other_pythons_and_macos_run_the_costly_files_too(job):
+def test_other_pythons_and_macos_run_the_portable_tests_too(job):
     name, job = job.split("/")
     commands = [step.get("run") for step in workflow(name)["jobs"][job]["steps"]]
 
-    assert "make style test TEST_FILES=@tests/costly-files.txt" in commands
+    assert "make style portable" in commands

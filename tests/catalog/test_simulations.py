@@ -15,6 +15,8 @@ from locks_and_quorums.publishing.listing import course_notebooks
 from locks_and_quorums.simulator import search
 from locks_and_quorums.topics.template_chapter import diagram as read_replica
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture(scope="module", params=SIMULATIONS)
 def figure(request):
@@ -95,7 +97,6 @@ def test_an_unknown_node_is_reported_with_file_and_line(monkeypatch):
         draw("replication-lag")
 
 
-@pytest.mark.slow
 def test_every_simulation_is_on_a_page():
     names = set(files_by_name("simulation"))
     pages = "".join(path.read_text("utf-8") for path in ROOT.glob("book/*.md"))

@@ -15,7 +15,7 @@ from building import NEEDS_RUNNER, ROOT
 
 from .installing import Installation, build_wheel, commit_all, copy_project, read_until
 
-pytestmark = NEEDS_RUNNER
+pytestmark = [pytest.mark.slow, NEEDS_RUNNER]
 
 ADDRESS = r"http://127\.0\.0\.1:\d+"
 
@@ -114,6 +114,7 @@ def test_a_terminated_build_cleans_up(from_git):
     assert not any(path.is_dir() for path in from_git.cache.iterdir())
 
 
+@pytest.mark.weekly
 def test_a_git_installation_builds_once_even_after_a_crash(from_git, site, request):
     request.addfinalizer(lambda: shutil.rmtree(from_git.cache))
     package = from_git.packages / "locks_and_quorums"

@@ -7,6 +7,8 @@ from sphinx.errors import ConfigError
 from locks_and_quorums.website.redirects.pages import with_old_anchors
 from locks_and_quorums.website.redirects.rules import read_rules
 
+pytestmark = [pytest.mark.slow, pytest.mark.portable]
+
 BODY = '<section id="title"><h1>T</h1><section id="new"><h2>N</h2></section></section>'
 
 

@@ -4,9 +4,12 @@ import json
 import subprocess
 import sys
 
+import pytest
 from building import ROOT
 from releases import links
 from releases.records import published, read_code
+
+pytestmark = pytest.mark.slow
 
 
 def test_a_broken_link_says_what_to_add(tmp_path):

@@ -5,6 +5,8 @@ import sys
 
 import pytest
 
+pytestmark = pytest.mark.slow
+
 SCRIPT = """
 from locks_and_quorums.designs import Design, Redis, request
 
@@ -26,7 +28,6 @@ for handler in (insist, through_a_helper):
 """
 
 
-@pytest.mark.slow
 def test_a_retry_loop_with_a_bare_except_leaves_nothing_at_exit(root):
     command = [sys.executable, "-c", SCRIPT]
     done = subprocess.run(command, capture_output=True, text=True, timeout=60, cwd=root)

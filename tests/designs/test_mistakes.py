@@ -9,6 +9,8 @@ from locks_and_quorums.grading.answer import Answer, AnswerError
 from locks_and_quorums.grading.apart import as_json, from_json
 from locks_and_quorums.grading.designs import GIVES, handler, judge_design
 
+pytestmark = [pytest.mark.slow, pytest.mark.portable]
+
 SCHEMA = (
     "CREATE TABLE t (id int PRIMARY KEY, n int); INSERT INTO t VALUES (1, 1), (2, 2)"
 )
@@ -325,7 +327,6 @@ async def move(db, source, target):
 """
 
 
-@pytest.mark.slow
 def test_a_deadlock_is_a_transaction_rollback_error():
     def catching(error):
         return Answer(RETRIES_A_DEADLOCK.format(error), "move", GIVES).watch(

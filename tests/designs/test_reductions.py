@@ -99,6 +99,7 @@ def compare(source, **options):
     return reduced, full
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("seeds", "options"),
     [

@@ -18,12 +18,11 @@ from urllib.parse import urlsplit
 import pytest
 from building import build_once
 from harness.browsing import NOISY_FEATURES, find_windowless_browser
-from harness.engine_programs import ENGINES
 from playwright.sync_api import Error, expect, sync_playwright
 
 from locks_and_quorums.website.serving import serve
 
-from .engines import QUIET_AND_BRIEF, MissingEngine, at_midday, start
+from .engines import EACH_ENGINE, QUIET_AND_BRIEF, MissingEngine, at_midday, start
 from .pressing import PLACES, SCREENS, press_at
 from .reader import reading
 from .sample_site import build_sample_site
@@ -114,7 +113,7 @@ def started(name, **options):
         yield driver
 
 
-@pytest.fixture(scope="session", params=ENGINES)
+@pytest.fixture(scope="session", params=EACH_ENGINE)
 def engine(request):
     """Start each of the three engines in turn; a driver of selenium."""
     with started(request.param) as driver:

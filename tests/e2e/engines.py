@@ -11,8 +11,10 @@ from contextlib import contextmanager
 from datetime import UTC, datetime
 from pathlib import Path
 
+import pytest
 from harness.browsing import QUIET, find_windowless_browser
 from harness.engine_programs import (
+    ENGINES,
     find_chromedriver,
     find_chromium,
     find_firefox,
@@ -24,6 +26,10 @@ from harness.engine_programs import (
 )
 from selenium import webdriver
 
+EACH_ENGINE = [
+    pytest.param(name, marks=() if name == "Chromium" else pytest.mark.weekly)
+    for name in ENGINES
+]
 # In a test Python runs for a moment, and in the next one anew. To optimise its code
 # meanwhile, as for a reader who stays, takes longer than all the rest. So it is with
 # the scripts of axe, which also make much garbage: they get room for it, in MB.

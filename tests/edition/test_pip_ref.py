@@ -8,6 +8,8 @@ from IPython.utils.text import DollarFormatter
 
 from locks_and_quorums.edition.sphinx_extension import pip_ref
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.mark.parametrize("name", ["main", "v1.0+uni", "été", "fall/2027", "a=1,(b)"])
 def test_an_ordinary_name_needs_no_decoding(name):

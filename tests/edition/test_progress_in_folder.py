@@ -14,6 +14,8 @@ from locks_and_quorums import busy_files
 from locks_and_quorums.browser import folder
 from locks_and_quorums.edition import progress_file
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture
 def kernel_in(monkeypatch):
@@ -113,7 +115,6 @@ def test_a_held_lock_and_an_oversized_file_are_errors(tmp_path, monkeypatch):
     assert path.read_text() == "long"
 
 
-@pytest.mark.slow
 def test_the_image_has_the_package_and_command_under_another_home(tmp_path):
     image, prefix = tmp_path / "image", tmp_path / "env"
     (image / "book").mkdir(parents=True)

@@ -14,6 +14,8 @@ from locks_and_quorums.edition import write_edition
 from locks_and_quorums.edition.writing import RESTART
 from locks_and_quorums.renames import renamed_pages
 
+pytestmark = pytest.mark.slow
+
 RENAMED = renamed_pages(ROOT / "book")
 # Part of what `locks-and-quorums lab --write-only` wrote in release b8f4801.
 RELEASED_FOLDER = ROOT / "tests/compat/saved_work/notebooks-b8f4801.zip"
@@ -114,7 +116,6 @@ def test_an_old_download_names_the_new_notebook(site):
         assert f"{new}.ipynb" in pointer.cells[0].source
 
 
-@pytest.mark.slow
 def test_a_released_folder_keeps_an_edited_notebook_byte_for_byte(tmp_path):
     ZipFile(RELEASED_FOLDER).extractall(tmp_path)
     edited = tmp_path / "who-holds-the-lock.ipynb"

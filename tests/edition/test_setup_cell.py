@@ -14,6 +14,8 @@ from locks_and_quorums.edition import write_edition
 from locks_and_quorums.edition.course import Course
 from locks_and_quorums.edition.outdated import RECORD, outdated_notice
 
+pytestmark = pytest.mark.slow
+
 CHAPTER = "distributed-locks.ipynb"
 
 

@@ -18,6 +18,8 @@ from locks_and_quorums.figures.knobs import Slider, knobs
 from locks_and_quorums.quiz.course import open_course
 from locks_and_quorums.quiz.render import render
 
+pytestmark = pytest.mark.slow
+
 
 def html_of(outputs):
     return "".join(

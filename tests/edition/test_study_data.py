@@ -2,11 +2,14 @@
 
 import json
 
+import pytest
 from bs4 import BeautifulSoup
 from building import ROOT
 
 from locks_and_quorums.edition.course import Course
 from locks_and_quorums.edition.study import cheat_sheet, study_data
+
+pytestmark = pytest.mark.slow
 
 
 def test_chapters_titles_and_times_match_the_site(site):

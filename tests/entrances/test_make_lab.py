@@ -4,6 +4,8 @@ import pytest
 
 from .newcomer import Jupyter, newcomer
 
+pytestmark = pytest.mark.slow
+
 CHAPTER, LAB = "distributed-locks.ipynb", "lab-selling-the-last-item.ipynb"
 RUNNING = r"http://(127\.0\.0\.1:\d+)/lab\S*\?token=(\w+)\s"
 

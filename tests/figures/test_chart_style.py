@@ -9,6 +9,8 @@ from traitlets.config import Config
 from locks_and_quorums.figures.charts import Chart, VectorChart, new_axes
 from locks_and_quorums.figures.explorer import Explorer
 
+pytestmark = [pytest.mark.slow, pytest.mark.portable]
+
 OWN = {"savefig.bbox": "tight", "font.size": 30, "lines.linestyle": ":"}
 
 

@@ -12,6 +12,8 @@ from hypothesis import strategies as st
 from locks_and_quorums.figures import knobs
 from locks_and_quorums.figures.widget import knobs_widget
 
+pytestmark = pytest.mark.slow
+
 
 def majority(n):
     return n // 2 + 1

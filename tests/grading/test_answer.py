@@ -11,6 +11,8 @@ from locks_and_quorums.grading.answer import Answer, AnswerError
 from locks_and_quorums.grading.apart import as_json, from_json, judge_apart
 from locks_and_quorums.topics.template_chapter.diagram import model
 
+pytestmark = pytest.mark.slow
+
 BAD = [
     ("def broken(shop) return True", "Line 2 has a syntax error: expected ':'."),
     ("def broken(shop):\n\tif shop:\n        return 1", "Line 4 has a syntax error: "),

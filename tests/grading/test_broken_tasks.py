@@ -7,6 +7,8 @@ import sys
 import pytest
 from building import ROOT
 
+pytestmark = pytest.mark.weekly
+
 FILE = "locks_and_quorums/topics/race_conditions/exercise.py"
 
 

@@ -11,6 +11,8 @@ from locks_and_quorums.grading import judge, open_task
 from locks_and_quorums.grading.output import ALL_RUNS
 from locks_and_quorums.grading.task import task_names
 
+pytestmark = pytest.mark.weekly
+
 PREAMBLE = """
 from __future__ import annotations
 import abc, enum, functools, logging, pickle, sys, threading
@@ -86,7 +88,6 @@ def wording(result):
     return [re.sub(r"(?i)line \d+", "line", s) for s in (result.text, *result.steps)]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("which", ["solution", "starter"])
 @pytest.mark.parametrize("name", task_names())
 def test_the_verdict_is_unchanged(name, which, capsys):

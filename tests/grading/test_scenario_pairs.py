@@ -11,6 +11,8 @@ from locks_and_quorums.designs.values import thaw
 from locks_and_quorums.discovery import files_by_name
 from locks_and_quorums.grading.designs import BYSTANDERS, with_bystanders
 
+pytestmark = [pytest.mark.slow, pytest.mark.portable]
+
 
 def has_a_duplicate(design):
     """Two clients send one request, or the tickets' webhook sends it again."""

@@ -9,6 +9,8 @@ from locks_and_quorums.designs import Design
 from locks_and_quorums.grading import judge, open_task
 from locks_and_quorums.grading.task import task_names
 
+pytestmark = [pytest.mark.slow, pytest.mark.portable]
+
 SEARCHING = [name for name in task_names() if open_task(name).searches]
 
 

@@ -17,6 +17,8 @@ from locks_and_quorums.grading.progress import LONG_LOOP
 from locks_and_quorums.grading.task import task_names
 from locks_and_quorums.publishing.listing import course_notebooks
 
+pytestmark = pytest.mark.slow
+
 NAMES = list(task_names())
 COSTLY = {
     "accept-one-ride",
@@ -52,6 +54,7 @@ def cells_with_tasks():
     return found
 
 
+@pytest.mark.portable
 @pytest.mark.parametrize("name", QUICK_IF_CHEAP)
 def test_the_solution_passes_and_the_starter_fails(name):
     task = open_task(name)
@@ -64,7 +67,6 @@ def test_the_solution_passes_and_the_starter_fails(name):
     assert not wrong.ok
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", NAMES)
 def test_every_known_solution_gets_its_verdict(name, monkeypatch):
     monkeypatch.setattr(lint, "judge", judged)
@@ -73,7 +75,6 @@ def test_every_known_solution_gets_its_verdict(name, monkeypatch):
         pytest.fail("\n".join(problems), pytrace=False)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", NAMES)
 def test_what_was_tried_is_said_in_a_readers_words(name):
     for source in (case.code for case in lint.cases_of(name) if case.passes):
@@ -86,6 +87,7 @@ def test_what_was_tried_is_said_in_a_readers_words(name):
         assert "time" not in said.split()
 
 
+@pytest.mark.portable
 @pytest.mark.parametrize("name", QUICK_IF_CHEAP)
 def test_a_broken_starter_is_drawn_to_be_played(name):
     task = open_task(name)
@@ -98,11 +100,13 @@ def test_a_broken_starter_is_drawn_to_be_played(name):
     assert mark in figure._repr_html_()
 
 
+@pytest.mark.portable
 @pytest.mark.parametrize(("file", "name", "source"), cells_with_tasks())
 def test_a_notebook_holds_the_starter(file, name, source):
     assert source.strip() == open_task(name).starter.strip(), file
 
 
+@pytest.mark.portable
 def test_a_task_that_there_is_not_is_named():
     with pytest.raises(AnswerError, match=r"'nothing'.*find-the-rule"):
         open_task("nothing")

@@ -17,6 +17,8 @@ from locks_and_quorums.quiz.source.links import Book
 from locks_and_quorums.website.lightpage.sections import sections_of
 from locks_and_quorums.website.previews import real_output
 
+pytestmark = pytest.mark.slow
+
 FILES = sorted(PACKAGE.glob("topics/*/interview.yml"))
 PAGES = [path.parent.name.replace("_", "-") for path in FILES]
 

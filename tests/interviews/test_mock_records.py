@@ -9,6 +9,8 @@ from released_work import DUMPS, sheets_of
 
 from locks_and_quorums.interviews.source import read_interview
 
+pytestmark = [pytest.mark.slow, pytest.mark.portable]
+
 STUDY = ROOT / "locks_and_quorums/quiz/scripts/study"
 STORAGE = "globalThis.addEventListener = () => {};"
 POINTS = [{"id": "a"}, {"id": "b"}, {"id": "new", "since": "fa9621c1"}]

@@ -14,6 +14,8 @@ import pytest
 
 from locks_and_quorums import network as net
 
+pytestmark = [pytest.mark.slow, pytest.mark.portable]
+
 
 class Store(net.Server):
     def __init__(self, data=None):

@@ -172,7 +172,6 @@ def test_a_few_programs(seed):
 
 
 @pytest.mark.weekly
-@pytest.mark.slow
 def test_many_programs():
     # After a browser test, Playwright's event loop occupies the main thread.
     with ThreadPoolExecutor(1) as thread:

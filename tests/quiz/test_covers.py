@@ -9,6 +9,8 @@ from small_site import SOUND, build, edit, page
 
 from locks_and_quorums.quiz import reveal, show
 
+pytestmark = pytest.mark.weekly
+
 FIGURE = '<figure><img alt="" src="x.svg"></figure>\n'
 
 
@@ -115,7 +117,6 @@ def test_results_are_covered_and_the_lesson_between_them_is_not(book):
     assert placeholders == ["first", "third", "fourth"]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("tags", [["explanation"], []])
 def test_the_paragraph_after_the_reveal_is_covered_if_it_is_tagged(book, tags):
     file = book / "live.ipynb"

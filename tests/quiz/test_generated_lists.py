@@ -10,6 +10,8 @@ from locks_and_quorums.quiz import interview, reveal
 from locks_and_quorums.quiz.course import open_course
 from locks_and_quorums.quiz.interview_box import render_box
 
+pytestmark = pytest.mark.weekly
+
 
 @pytest.fixture
 def listed(book):

@@ -10,6 +10,8 @@ import pytest
 from locks_and_quorums.quiz.kinds import KINDS
 from locks_and_quorums.quiz.source.schema import compose
 
+pytestmark = pytest.mark.weekly
+
 ROOT = Path(__file__).resolve().parents[2]
 TRUTH = '''
 """A claim that holds or does not."""

@@ -3,7 +3,10 @@
 import json
 import re
 
+import pytest
 from small_site import build, edit, page
+
+pytestmark = pytest.mark.slow
 
 
 def test_a_chapters_score_and_check_mark_need_only_the_questions_it_shows(book):

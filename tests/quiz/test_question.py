@@ -3,6 +3,7 @@
 from dataclasses import replace
 from pathlib import Path
 
+import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
@@ -12,6 +13,7 @@ COURSE = open_course(Path(__file__).with_name("data") / "quizzes")
 QUESTION = COURSE.questions["A1"]
 
 
+@pytest.mark.slow
 @given(st.text())
 def test_feedback_may_be_reworded_without_losing_an_answer(words):
     options = tuple(replace(option, why=words) for option in QUESTION.options)

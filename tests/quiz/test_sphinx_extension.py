@@ -10,6 +10,8 @@ from sphinx.errors import ExtensionError
 
 from locks_and_quorums.quiz import show
 
+pytestmark = pytest.mark.weekly
+
 
 def section_b(folder):
     """The questions once more, as those of another section without a key."""

@@ -12,6 +12,8 @@ from locks_and_quorums.servers.processes import free_ports
 from locks_and_quorums.servers.sandbox import Sandbox
 from locks_and_quorums.servers.waiting import wait_until
 
+pytestmark = pytest.mark.slow
+
 NO_COUNTS = [-1, 1.5, "2", None, True]
 NO_TIMES = [-1, -0.5, float("nan"), "2", None, True]
 

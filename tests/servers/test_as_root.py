@@ -11,6 +11,8 @@ from locks_and_quorums.servers.etcd import EtcdCluster
 from locks_and_quorums.servers.postgres import PostgresCluster
 from locks_and_quorums.servers.redis_nodes import RedisNodes
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.mark.usefixtures("postgres_program")
 def test_postgresql_works_and_does_not_run_as_root():

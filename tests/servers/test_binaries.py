@@ -10,6 +10,8 @@ from locks_and_quorums.servers import etcd_member
 from locks_and_quorums.servers.binaries import MissingServer, binary, version_in
 from locks_and_quorums.servers.postgres_programs import within_reach
 
+pytestmark = pytest.mark.slow
+
 
 def test_a_missing_server_says_what_to_install(monkeypatch):
     monkeypatch.setenv("PATH", "/nowhere")

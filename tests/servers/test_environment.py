@@ -9,6 +9,8 @@ import pytest
 from locks_and_quorums.servers.environment import settings_aside
 from locks_and_quorums.servers.sandbox import Sandbox
 
+pytestmark = pytest.mark.slow
+
 FOREIGN = {
     "PGPORT": "1",
     "PGSERVICE": "shop",

@@ -8,6 +8,8 @@ import pytest
 from locks_and_quorums.servers.etcd_client import EtcdClient, EtcdUnavailable
 from locks_and_quorums.servers.processes import free_ports
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture
 def broken_off():

@@ -13,6 +13,8 @@ from locks_and_quorums.servers.link_connection import NO_LINGERING
 from locks_and_quorums.servers.links import LinkProxy
 from locks_and_quorums.servers.waiting import wait_until
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture
 def echo():

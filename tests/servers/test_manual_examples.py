@@ -7,7 +7,7 @@ import sys
 import pytest
 from manual import assert_shows, example
 
-pytestmark = pytest.mark.usefixtures("postgres_program")
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("postgres_program")]
 
 
 def printed_by(program, folder):

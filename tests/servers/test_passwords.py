@@ -11,6 +11,8 @@ import redis
 from locks_and_quorums.servers import PASSWORD, terminal
 from locks_and_quorums.servers.incidents.shop import Shop
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture(scope="module")
 def shop(postgres_program, redis_program, pgbouncer_program):

@@ -9,6 +9,8 @@ import pytest
 
 from locks_and_quorums.servers import run_patiently
 
+pytestmark = pytest.mark.slow
+
 
 async def rest_beside_a_busy_machine(seconds):
     """Rest, while nothing of this thread can run for half a second."""

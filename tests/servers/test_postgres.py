@@ -16,7 +16,10 @@ from locks_and_quorums.servers.process import ServerDied
 from locks_and_quorums.servers.processes import free_ports, server_user
 from locks_and_quorums.servers.waiting import wait_until
 
-pytestmark = pytest.mark.usefixtures("postgres_program", "initdb_once")
+pytestmark = [
+    pytest.mark.slow,
+    pytest.mark.usefixtures("postgres_program", "initdb_once"),
+]
 
 COUNT = "select count(*) from notes"
 INSERT = "insert into notes values ('waiting')"

@@ -6,6 +6,8 @@ import pytest
 
 from locks_and_quorums.servers.postgres_session import Session
 
+pytestmark = pytest.mark.slow
+
 LOCK = "SELECT pg_advisory_xact_lock({})"
 
 

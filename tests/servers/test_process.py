@@ -1,8 +1,11 @@
 """Pausing a server stops it, even if it is paused already."""
 
 import psutil
+import pytest
 
 from locks_and_quorums.servers.sandbox import Sandbox
+
+pytestmark = pytest.mark.slow
 
 
 def test_pause_twice():

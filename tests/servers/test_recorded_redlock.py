@@ -7,7 +7,7 @@ from record_redlock import SETTINGS, TARGET, record
 
 from locks_and_quorums.servers import RedisNodes
 
-pytestmark = pytest.mark.usefixtures("redis_program")
+pytestmark = [pytest.mark.weekly, pytest.mark.usefixtures("redis_program")]
 
 
 def test_a_recording_made_anew_is_the_same_but_for_the_version():

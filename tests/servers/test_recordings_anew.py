@@ -12,6 +12,8 @@ from locks_and_quorums.recordings.run import RecordingError
 from locks_and_quorums.recordings.scenarios import transfers
 from locks_and_quorums.servers.postgres import PostgresCluster
 
+pytestmark = pytest.mark.weekly
+
 SERVER = re.compile('"server": "PostgreSQL [^"]*"')
 
 

@@ -7,7 +7,7 @@ from locks_and_quorums.servers.redis_nodes import RedisNodes
 from locks_and_quorums.servers.redis_server import RedisServer, command
 from locks_and_quorums.servers.waiting import wait_until
 
-pytestmark = pytest.mark.usefixtures("redis_program")
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("redis_program")]
 
 
 def test_five_nodes_are_independent():

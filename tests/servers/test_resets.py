@@ -13,6 +13,8 @@ from locks_and_quorums.servers import (
 from locks_and_quorums.servers.etcd_console import Etcdctl
 from locks_and_quorums.servers.redis_console import RedisConsole
 
+pytestmark = pytest.mark.slow
+
 TABLE = "CREATE TABLE stock AS SELECT 5 AS qty"
 DEFAULTS = "SELECT setconfig FROM pg_db_role_setting"
 FAULTS = {

@@ -16,6 +16,8 @@ from locks_and_quorums.servers.processes import free_ports
 from locks_and_quorums.servers.sandbox import Sandbox
 from locks_and_quorums.servers.waiting import wait_until
 
+pytestmark = pytest.mark.slow
+
 # A server that forks: its child is in another session, as PostgreSQL's are.
 FAMILY = ["sh", "-c", "setsid sleep 600 & exec sleep 600"]
 LEAVE_PAUSED = """
@@ -107,6 +109,7 @@ with Slow():
     assert nothing_is_left(directory)
 
 
+@pytest.mark.weekly
 def test_fifty_killed_pythons_leave_no_paused_server(python, redis_program):
     for port in free_ports(50):
         child = python(STAY_PAUSED, redis_program, port)

@@ -12,6 +12,8 @@ from locks_and_quorums.servers.postgres_session import Session
 from locks_and_quorums.servers.sql_console import psql, send, transcript
 from locks_and_quorums.servers.terminal import connections
 
+pytestmark = pytest.mark.slow
+
 ADD = "INSERT INTO orders VALUES ({})".format
 READ_ONLY = "SET default_transaction_read_only = on"
 HELD = """

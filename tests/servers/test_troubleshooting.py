@@ -18,6 +18,8 @@ from runbook import (
 
 from locks_and_quorums.servers.incidents.failures import FAILURES
 
+pytestmark = pytest.mark.slow
+
 PARTS = re.compile(
     r"\*\*You need\*\*.*\*\*Confirm\.\*\*.*\*\*If [^*]+,\*\*.*"
     r"\*\*Don't\*\*[^\n]*\n\n\*\*First action\.\*\*.*\*\*To (finish|undo).*"

@@ -9,6 +9,8 @@ from pathlib import Path
 import pytest
 from building import NODE, ROOT
 
+pytestmark = pytest.mark.slow
+
 PYODIDE = ROOT / "tools" / "runpage"
 SUPPORT = ROOT / "tests" / "support"
 SCRIPT = Path(__file__).with_name("models") / "in_every_python.py"

@@ -25,6 +25,8 @@ from handing_in import (
 )
 from releases.records import read_code
 
+pytestmark = pytest.mark.slow
+
 PASS = {"attempts": [{"passed": True}]}
 SAVED = ROOT / "tests/compat/saved_work"
 
@@ -90,7 +92,6 @@ def test_drafts_do_not_crowd_out_the_code_that_passed(tmp_path):
     assert [row["status"] for row in grade(tmp_path)] == ["passed"]
 
 
-@pytest.mark.slow
 def test_an_earlier_starter_is_no_attempt_and_hides_no_work(tmp_path):
     name = "buy-with-credit"
     released = read_code("exercises")[name]
@@ -111,7 +112,6 @@ def test_an_earlier_starter_is_no_attempt_and_hides_no_work(tmp_path):
     assert (cal["status"], "versions" in cal["notes"]) == ("passed", False)
 
 
-@pytest.mark.slow
 def test_released_progress_files_are_graded(tmp_path):
     names = ["notebook-progress-fa9621c1", "progress-86741edd"]
     write(tmp_path, {f"{n}/a.json": (SAVED / f"{n}.json").read_bytes() for n in names})
@@ -125,7 +125,6 @@ def test_released_progress_files_are_graded(tmp_path):
     }
 
 
-@pytest.mark.slow
 def test_the_container_recipe_writes_a_clean_file(tmp_path):
     """repo2docker's entry point merges standard error into standard output."""
     guide = (ROOT / "docs/teaching.md").read_text("utf-8").replace("\\\n", "")

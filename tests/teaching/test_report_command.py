@@ -17,6 +17,8 @@ from locks_and_quorums.teaching.folders import File, Student
 from locks_and_quorums.teaching.progress import read_progress
 from locks_and_quorums.teaching.summary import misconceptions_behind
 
+pytestmark = [pytest.mark.slow, pytest.mark.portable]
+
 COURSE = open_course()
 SITE = "https://example.org/course"
 MARKUP = "<img src=x> $roster & Zoë"
@@ -197,7 +199,6 @@ def test_a_class_that_has_not_started(tmp_path):
     assert report(tmp_path).text.count("Nothing to show yet.") == 3
 
 
-@pytest.mark.slow
 def test_every_releases_progress_file_is_read(tmp_path):
     passed = {}
     for path in ROOT.glob("tests/compat/saved_work/progress-*.json"):

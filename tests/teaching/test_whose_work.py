@@ -22,6 +22,8 @@ from locks_and_quorums.cli import main
 from locks_and_quorums.teaching.exercises import Exercises
 from locks_and_quorums.teaching.runner import Runner, Status
 
+pytestmark = pytest.mark.slow
+
 SOLVED = progress(("exercise", TASK.name, {"solution": RIGHT}))
 
 

@@ -4,6 +4,8 @@ import nbformat
 import pytest
 from authoring.check_page import find_page
 
+pytestmark = [pytest.mark.slow, pytest.mark.portable]
+
 
 @pytest.fixture
 def book(tmp_path):

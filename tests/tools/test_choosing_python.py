@@ -9,6 +9,8 @@ from concurrent.futures import ThreadPoolExecutor
 import pytest
 from building import ROOT, TESTED_PYTHONS
 
+pytestmark = pytest.mark.slow
+
 REAL = os.path.realpath(sys._base_executable)
 OLDEST, *_, NEWEST = TESTED_PYTHONS
 NEXT = f"3.{int(NEWEST.removeprefix('3.')) + 1}"
@@ -79,6 +81,7 @@ def set_up(laptop):
     return laptop
 
 
+@pytest.mark.portable
 @pytest.mark.parametrize(
     ("python3", "others", "uv", "chosen"),
     [
@@ -103,6 +106,7 @@ def test_the_order_of_preference(laptop, python3, others, uv, chosen):
     assert (laptop.checkout / "asked").exists() == (not others)
 
 
+@pytest.mark.portable
 def test_an_environment_on_an_older_python_is_outdated(set_up):
     set_up.add_python("old", "3.11")
     (set_up.venv / "bin/python").unlink()
@@ -113,7 +117,6 @@ def test_an_environment_on_an_older_python_is_outdated(set_up):
     assert "a newer Python than .venv's 3.11" in told
 
 
-@pytest.mark.slow
 def test_a_working_environment_stays(set_up):
     set_up.add_python("other", NEWEST)
     runs = [
@@ -132,7 +135,6 @@ def test_a_working_environment_stays(set_up):
     assert not set_up.was_rebuilt()
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", ["typo", "too-old", "without-venv"])
 def test_a_python_that_cannot_make_an_environment_destroys_none(set_up, name):
     set_up.add_python("too-old", "3.10")
@@ -182,7 +184,6 @@ def test_two_makes_rebuild_once_after_python_was_removed(set_up):
     assert list(set_up.checkout.glob(".venv*")) == [set_up.venv]
 
 
-@pytest.mark.slow
 def test_make_repairs_what_uv_leaves_out_or_removes(set_up):
     """The fixture's `.venv` has no pip, which is also the one package that it needs."""
     (set_up.venv / "book.stamp").unlink()
@@ -201,6 +202,7 @@ def test_make_repairs_what_uv_leaves_out_or_removes(set_up):
     assert not set_up.was_rebuilt()
 
 
+@pytest.mark.portable
 def test_make_lab_looks_for_its_servers_every_time(set_up):
     (set_up.checkout / "requirements").mkdir()
     for name in "requirements-labs.txt", "requirements/dev.txt", ".venv/lab.stamp":

@@ -6,6 +6,8 @@ from ebook.index import make_index
 from ebook.markup import element
 from ebook.terms import Finder, Term
 
+pytestmark = pytest.mark.slow
+
 LEASE = Term("lease", ("leases", "leased"), home="locks", home_number=5)
 
 

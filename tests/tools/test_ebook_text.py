@@ -21,6 +21,8 @@ from locks_and_quorums.quiz.course import open_course
 from locks_and_quorums.quiz.render import render
 from locks_and_quorums.quiz.study.priorities import CORE
 
+pytestmark = pytest.mark.slow
+
 
 def test_the_core_has_the_worked_problems_and_the_whole_has_no_labs():
     core, whole = (list(book.parts) for book in course_books().values())

@@ -9,6 +9,8 @@ from building import ROOT
 
 from locks_and_quorums.website import node
 
+pytestmark = pytest.mark.slow
+
 FOLDER = ROOT / "tools" / "eslint"
 ESLINT = FOLDER / "node_modules" / "eslint" / "bin" / "eslint.js"
 EXEMPT = (FOLDER / "exempt-files.txt").read_text("utf-8").splitlines()[1:]
@@ -16,7 +18,6 @@ UNFORMATTED = (FOLDER / "unformatted-files.txt").read_text("utf-8").splitlines()
 FAULTY = f"undefinedName( (a) => {' || '.join('a' * 9)});\n"
 
 
-@pytest.mark.slow
 @pytest.mark.skipif(
     not ESLINT.exists() and os.environ.get("LOCKS_NO_SKIP") != "1",
     reason="run `make tools/eslint/node_modules`",
@@ -42,6 +43,7 @@ def test_a_script_is_held_to_every_rule_that_it_does_not_predate(tmp_path):
     }
 
 
+@pytest.mark.portable
 @pytest.mark.parametrize(
     "listing",
     ["eslint/exempt-files.txt", "eslint/unformatted-files.txt", "untyped-files.txt"],

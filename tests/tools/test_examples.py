@@ -3,7 +3,10 @@
 import subprocess
 import sys
 
+import pytest
 from building import ROOT
+
+pytestmark = pytest.mark.slow
 
 PROGRAM = """
 import sys

@@ -11,6 +11,8 @@ from checks.rules.fourth_form import (
 )
 from nbformat.v4 import new_markdown_cell
 
+pytestmark = [pytest.mark.slow, pytest.mark.portable]
+
 
 def split_the_prediction(page):
     (at,) = [

@@ -6,6 +6,8 @@ import sys
 import pytest
 from jupyter_client.connect import LocalPortCache
 
+pytestmark = [pytest.mark.slow, pytest.mark.portable]
+
 
 @pytest.mark.skipif(sys.platform != "linux", reason="ports are held only on Linux")
 def test_a_port_is_held_until_it_is_returned():

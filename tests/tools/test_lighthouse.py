@@ -4,7 +4,10 @@ import json
 from types import SimpleNamespace
 
 import lighthouse
+import pytest
 from playwright import sync_api
+
+pytestmark = [pytest.mark.slow, pytest.mark.portable]
 
 WARNING = "The tested device appears to have a slower CPU than Lighthouse expects."
 REPORT = {

@@ -6,6 +6,8 @@ import pytest
 from building import ROOT
 from checks.lists import main
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture
 def course(tmp_path):

@@ -15,6 +15,8 @@ from wheel_hooks import name_of, read_requirements
 
 from locks_and_quorums.servers.binaries import MissingServer, binary
 
+pytestmark = pytest.mark.slow
+
 NO_LIBRARY = "raise ModuleNotFoundError(\"No module named 'pottery'\")"
 NO_SERVER = """from locks_and_quorums.servers.binaries import binary
 binary(["no-such-server"], "no-package", "no-wheel")"""
@@ -35,7 +37,6 @@ def validate(folder, notebooks, no_skip="", options=()):
     return re.match(r"\S*", report)[0], report
 
 
-@pytest.mark.slow
 def test_the_real_output_is_compared_with_or_without_a_preview(tmp_path):
     html = '<section data-box="a">\n<p>2 acks</p></section>'
     source = f"display({{'text/html': {html!r}}}, raw=True)"
@@ -51,7 +52,6 @@ def test_the_real_output_is_compared_with_or_without_a_preview(tmp_path):
     assert validate(tmp_path, {"a.ipynb": cells})[0] == "..F"
 
 
-@pytest.mark.slow
 def test_prices_that_an_earlier_release_stored_still_match(tmp_path):
     def cell(source, html):
         output = new_output("display_data", {"text/html": html})
@@ -96,12 +96,14 @@ def test_only_a_lab_that_lacks_something_is_skipped(tmp_path, no_skip, expected)
     assert report.count(INSTALL) == (0 if no_skip else 2)
 
 
+@pytest.mark.portable
 def test_every_library_of_the_labs_may_be_missing():
     listed = read_requirements(ROOT, "requirements-labs.txt")
 
     assert {name_of(each).lower() for each in listed} == set(LIBRARIES)
 
 
+@pytest.mark.portable
 def test_a_server_without_a_wheel_keeps_its_own_advice():
     with pytest.raises(MissingServer) as error:
         binary(["no-such-server"], "its-package")
@@ -109,7 +111,6 @@ def test_a_server_without_a_wheel_keeps_its_own_advice():
     assert "install its-package" in what_is_missing(f"MissingServer: {error.value}")
 
 
-@pytest.mark.slow
 def test_a_contributors_ipython_settings_change_no_output(tmp_path, monkeypatch):
     settings = tmp_path / "profile_default/ipython_config.py"
     settings.parent.mkdir()

@@ -12,6 +12,8 @@ from building import ROOT, build
 
 from locks_and_quorums.quiz.course import open_course
 
+pytestmark = pytest.mark.weekly
+
 NAME = "sample-topic-with-a-very-long-name"
 
 
@@ -97,7 +99,6 @@ SHARED_TESTS = (
 )
 
 
-@pytest.mark.slow
 def test_a_draft_passes_its_checks_and_stays_out_of_the_course(checkout):
     count = "-m", "locks_and_quorums.quiz", "lint"
     questions = run(checkout, *count)
@@ -111,7 +112,6 @@ def test_a_draft_passes_its_checks_and_stays_out_of_the_course(checkout):
     run(checkout, *SHARED_TESTS)
 
 
-@pytest.mark.slow
 def test_one_line_publishes_a_draft(checkout, tmp_path):
     run(checkout, "tools/authoring/new_topic.py", NAME)
     toc, line = checkout / "_toc.yml", "      - file: book/clock-skew\n"

@@ -6,6 +6,8 @@ from pathlib import Path
 
 import pytest
 
+pytestmark = pytest.mark.slow
+
 TOOL = Path(__file__).parents[2] / "locks_and_quorums/website/node.py"
 
 
@@ -29,6 +31,7 @@ def system(tmp_path):
     return run
 
 
+@pytest.mark.portable
 def test_a_new_system_node_is_used_and_given_the_arguments(system):
     node = 'case $1 in --version) echo v26.0.0;; *) echo "$@"; exit 3;; esac'
     ran = system("node", "a b", "c", node=node)
@@ -36,6 +39,7 @@ def test_a_new_system_node_is_used_and_given_the_arguments(system):
     assert (ran.stdout, ran.returncode) == ("a b c\n", 3)
 
 
+@pytest.mark.portable
 @pytest.mark.parametrize("version", ["v25.9.0", "v9.11.2", "17", "", "unknown"])
 def test_an_old_system_node_is_passed_over(system, version):
     ran = system("node", "--version", node=f"echo {version}")
@@ -43,7 +47,6 @@ def test_an_old_system_node_is_passed_over(system, version):
     assert ran.stdout.startswith("v2")
 
 
-@pytest.mark.slow
 def test_npm_of_the_package_runs_where_the_system_has_none(system):
     ran = system("npm", "--version", node="echo v26.0.0")
 
@@ -51,6 +54,7 @@ def test_npm_of_the_package_runs_where_the_system_has_none(system):
     assert ran.stderr == ""
 
 
+@pytest.mark.portable
 def test_no_node_is_one_line_that_says_what_to_install(system):
     ran = system("node", "--version", isolated=True)
 

@@ -11,6 +11,8 @@ from nbformat.v4 import (
     new_output,
 )
 
+pytestmark = [pytest.mark.slow, pytest.mark.portable]
+
 # A sound notebook, and what each rule says when one thing in it is broken.
 
 

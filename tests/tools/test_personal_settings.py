@@ -16,6 +16,8 @@ from traitlets.config import Config
 
 from locks_and_quorums.cli.lab import folder_options
 
+pytestmark = pytest.mark.slow
+
 METADATA = {
     "METADATA": "Metadata-Version: 2.1\nName: tiny\nVersion: 1\n",
     "WHEEL": "Wheel-Version: 1.0\nRoot-Is-Purelib: true\nTag: py3-none-any\n",
@@ -56,7 +58,6 @@ def install(tmp_path):
     return run
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "setting",
     [
@@ -71,14 +72,12 @@ def test_pip_installs_into_the_environment_from_the_users_index(install, setting
     assert install(pip=setting) == [".venv"]
 
 
-@pytest.mark.slow
 @pytest.mark.skipif(not Path(sys.prefix, "bin/uv").exists(), reason="there is no uv")
 @pytest.mark.parametrize("setting", ["", "target = 'other'", "prefix = 'other'"])
 def test_so_does_uv(install, setting):
     assert install(uv=setting) == [".venv"]
 
 
-@pytest.mark.slow
 @pytest.mark.skipif(not shutil.which("npm"), reason="there is no npm")
 @pytest.mark.parametrize("setting", ["global=true", "location=global", "omit=optional"])
 def test_npm_installs_everything_into_the_folder(tmp_path, setting):
@@ -104,6 +103,7 @@ def test_npm_installs_everything_into_the_folder(tmp_path, setting):
     assert (folder / "node_modules/tiny/package.json").exists()
 
 
+@pytest.mark.portable
 @pytest.mark.parametrize("key", ["root_dir", "preferred_dir"])
 @pytest.mark.parametrize(
     "owner",
@@ -122,6 +122,7 @@ def test_jupyter_opens_the_courses_folder(tmp_path, owner, key):
     assert Path(manager.root_dir, manager.preferred_dir) == tmp_path / "notebooks"
 
 
+@pytest.mark.portable
 @pytest.mark.parametrize("own", [{}, {"NO_PROXY": "wiki"}, {"no_proxy": "*"}])
 def test_only_loopback_is_added_to_the_hosts_that_bypass_a_proxy(own):
     environment = dict(own)
@@ -132,6 +133,7 @@ def test_only_loopback_is_added_to_the_hosts_that_bypass_a_proxy(own):
     assert bool(proxy_bypass_environment("wiki", proxies)) == bool(own)
 
 
+@pytest.mark.portable
 def test_the_tests_bypass_a_proxy(monkeypatch):
     monkeypatch.setenv("http_proxy", "http://127.0.0.1:9")
 

@@ -12,6 +12,8 @@ from hypothesis import strategies as st
 from nbformat.v4 import new_code_cell, new_markdown_cell, new_notebook, new_output
 from PIL import Image, ImageChops
 
+pytestmark = pytest.mark.weekly
+
 
 def chunk(kind, body=b""):
     return struct.pack(">I", len(body)) + kind + body + b"\0\0\0\0"

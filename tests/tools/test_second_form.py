@@ -12,6 +12,8 @@ from nbformat.v4 import (
     new_output,
 )
 
+pytestmark = pytest.mark.slow
+
 TITLE = "# Is it a race?\n\nTwo people press Buy. You decide who moves next."
 
 
@@ -91,6 +93,7 @@ def number_cells(notebook):
     return notebook
 
 
+@pytest.mark.portable
 def test_a_whole_chapter_keeps_every_rule(tmp_path):
     path = tmp_path / "race.ipynb"
     nbformat.write(number_cells(chapter(*whole())), path)
@@ -137,6 +140,7 @@ FAULTS = [
 ]
 
 
+@pytest.mark.portable
 @pytest.mark.parametrize(("rule", "faulty", "words"), FAULTS)
 def test_the_rule_finds_the_fault(rule, faulty, words):
     problems = rule(chapter(*faulty))
@@ -145,10 +149,12 @@ def test_the_rule_finds_the_fault(rule, faulty, words):
     assert rule(chapter(*whole())) == []
 
 
+@pytest.mark.portable
 def test_every_rule_of_the_second_form_is_shown_a_fault():
     assert set(notebook_rules.SECOND_FORM) <= {fault[0] for fault in FAULTS}
 
 
+@pytest.mark.portable
 def test_folded_code_may_be_long_and_wide_and_stand_beside_other_code():
     long = "\n".join(f"step_{n} = {n}  # {'a' * 60}" for n in range(20))
     made = chapter(*changed(5, folded(long), new_code_cell("print(step_1)")))
@@ -161,6 +167,7 @@ def test_folded_code_may_be_long_and_wide_and_stand_beside_other_code():
     assert cells.prose_stands_between_code(made) != []
 
 
+@pytest.mark.portable
 def test_the_second_form_is_asked_of_those_who_have_it(tmp_path):
     cell = new_code_cell("import re  # " + "a" * 40)
     made = number_cells(chapter(text("# A race\n\nIt is."), cell))
@@ -184,6 +191,7 @@ LEASE = "lease\n  A lock that ends. It does so alone.\n  % also: leases"
 USED = "Leases end, and a race begins."
 
 
+@pytest.mark.portable
 @pytest.mark.parametrize(
     ("entries", "words"),
     [
@@ -205,6 +213,7 @@ def test_the_glossary_holds_what_chapters_use_in_sentences_that_stand_alone(
     assert problems == [] if words is None else any(words in each for each in problems)
 
 
+@pytest.mark.portable
 def test_a_word_in_code_is_no_use_of_a_term():
     fenced = "```\nlease\n```"
 

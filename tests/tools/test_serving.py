@@ -8,6 +8,8 @@ import pytest
 
 from locks_and_quorums.website.serving import main, port_in, serve, serve_near
 
+pytestmark = [pytest.mark.slow, pytest.mark.portable]
+
 
 @pytest.mark.parametrize("text", ["99999", "-1", "8000.5", "http", ""])
 def test_what_is_no_port_is_told_in_a_line(text):

@@ -8,6 +8,8 @@ import sys
 import pytest
 from building import ROOT
 
+pytestmark = pytest.mark.weekly
+
 FOUND = "from importlib.util import find_spec; print(find_spec({!r}).origin)"
 
 

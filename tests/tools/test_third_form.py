@@ -7,6 +7,8 @@ from checks.rules import third_form
 
 from locks_and_quorums.website.chapters.reading_time import times_of
 
+pytestmark = [pytest.mark.slow, pytest.mark.portable]
+
 
 @pytest.fixture
 def template():

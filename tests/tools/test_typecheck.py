@@ -2,8 +2,11 @@
 
 import shutil
 
+import pytest
 from building import ROOT
 from checks import typecheck
+
+pytestmark = pytest.mark.weekly
 
 UNTYPED = "def double(x):\n    return 2 * x\n"
 

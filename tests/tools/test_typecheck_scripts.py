@@ -5,6 +5,8 @@ import os
 import pytest
 from checks.typecheck_scripts import FOLDER, ROOT, TSC, main
 
+pytestmark = pytest.mark.weekly
+
 EXEMPT = (FOLDER / "untyped-files.txt").read_text("utf-8").splitlines()[1:]
 OLD = """/** @type {(count: number) => number} */
 export const twice = (count) => 2 * count;

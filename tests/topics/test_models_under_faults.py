@@ -8,7 +8,7 @@ from chapter_models import CHAPTERS, READERS_EDITS, Section, run, shown_by
 
 from locks_and_quorums import network
 
-pytestmark = [pytest.mark.slow, pytest.mark.weekly]
+pytestmark = pytest.mark.weekly
 
 # For each model: the suggested change that makes it sound, or 0 if it's sound as
 # printed.

@@ -7,6 +7,8 @@ from bs4 import BeautifulSoup
 
 from locks_and_quorums.website import ebooks
 
+pytestmark = pytest.mark.slow
+
 PAGES = ("index.html", "quorums.html")
 
 

@@ -12,6 +12,7 @@ from locks_and_quorums.website.notices import NOTICES
 from locks_and_quorums.website.notices.components import npm_components
 
 
+@pytest.mark.slow
 @NEEDS_RUNNER
 def test_every_shipped_package_in_the_lock_file_has_its_notice(site):
     project = ROOT / "tools" / "runpage"
@@ -36,6 +37,7 @@ def test_a_package_without_a_license_is_an_error(tmp_path):
         list(npm_components(tmp_path))
 
 
+@pytest.mark.slow
 def test_the_footer_leads_to_license_files_that_are_in_the_zip(site):
     chapter = (site / "book" / "race-conditions.html").read_text("utf-8")
     page = (site / "book" / "licenses.html").read_text("utf-8")
@@ -47,6 +49,7 @@ def test_the_footer_leads_to_license_files_that_are_in_the_zip(site):
             assert archive.read(f"locks-and-quorums/{name}")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("font", ["fa-solid-900", "fa-brands-400"])
 def test_a_subset_font_keeps_its_copyright_and_drops_the_reserved_name(site, font):
     names = TTFont(site / "_static" / f"{font}.woff2")["name"].names

@@ -33,6 +33,8 @@ from locks_and_quorums.workbench.scoring import GROUPS
 from locks_and_quorums.workbench.state import Operation
 from locks_and_quorums.workbench.workloads import Workload, checkout, write
 
+pytestmark = pytest.mark.slow
+
 SOLUTIONS = {name: solve(name) for name in BRIEFS}
 every_brief = pytest.mark.parametrize("name", BRIEFS)
 

@@ -2,11 +2,14 @@
 
 import random
 
+import pytest
 from bs4 import BeautifulSoup
 from live_ports import run_script
 from markdown_it import MarkdownIt
 
 from locks_and_quorums.layout import PACKAGE
+
+pytestmark = pytest.mark.slow
 
 FIELDS = ("operation", "level", "reason", "invariant", "technology", "tradeoff")
 SQL = """UPDATE classes SET free_seats = free_seats - 1 -- one seat

@@ -1,9 +1,12 @@
 """The e-commerce consistency map shows the textbook design."""
 
+import pytest
 from bs4 import BeautifulSoup
 
 from locks_and_quorums.workbench import PRESETS, change
 from locks_and_quorums.workbench.level_map import consistency_map
+
+pytestmark = pytest.mark.slow
 
 
 def sides():

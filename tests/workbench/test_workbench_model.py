@@ -34,6 +34,8 @@ from locks_and_quorums.workbench.store import DUBLIN, TEXAS
 from locks_and_quorums.workbench.tour import LESSONS
 from locks_and_quorums.workbench.workloads import WORKLOADS, Workload
 
+pytestmark = pytest.mark.slow
+
 SAFE = cheapest_safe()
 CHECKOUT = ("inventory", "payment", "order")
 

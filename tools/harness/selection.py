@@ -4,6 +4,7 @@ pyproject.toml loads this plugin, so it runs before `tests/conftest.py` is impor
 """
 
 import os
+import re
 from collections.abc import Generator
 from fnmatch import fnmatch
 from importlib.util import find_spec
@@ -13,7 +14,9 @@ import pytest
 
 # Patterns start at the root, whereas --ignore-glob's would start at the current folder.
 LABS = "book/lab-*"
+# The quick tests don't import these, or a file that marks all its tests as slow.
 NOT_QUICK = ("tests/e2e", "tests/servers", LABS)
+MARKED_SLOW = re.compile(rb"(?m)^pytestmark = \[?\s*pytest\.mark\.(slow|weekly)\b")
 # Import stubs, and drafts, which aren't finished and are in no table of contents.
 NOT_TESTS = ("book/*.py", "book/draft-*")
 # Several, because an environment may have one of them for another project.
@@ -86,12 +89,18 @@ def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool 
     if is_top and collection_path.name not in config.getini("testpaths"):
         return True
     patterns = NOT_TESTS + config.stash.get(LEFT_OUT, ())
+    if config.option.markexpr == "not slow" and _is_marked_slow(collection_path):
+        return True
     return _matches(collection_path, config, *patterns) or None  # False would overrule
 
 
+def _is_marked_slow(path: Path) -> bool:
+    return path.match("test_*.py") and bool(MARKED_SLOW.search(path.read_bytes()))
+
+
 def pytest_itemcollected(item: pytest.Item) -> None:
-    """Mark the labs as slow here, because `pytest book` loads no conftest."""
-    if _matches(item.path, item.config, LABS):
+    """Mark as slow what is weekly, and the labs, whose notebooks have no markers."""
+    if item.get_closest_marker("weekly") or _matches(item.path, item.config, LABS):
         item.add_marker("slow")
 
 

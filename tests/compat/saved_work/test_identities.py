@@ -2,7 +2,11 @@
 
 import json
 
+import pytest
+
 from locks_and_quorums.website.runpage.marks import identities
+
+pytestmark = [pytest.mark.slow, pytest.mark.portable]
 
 
 def test_a_cell_is_identified_by_its_id_and_an_exercise_by_its_name(tmp_path):

@@ -11,6 +11,8 @@ from locks_and_quorums.layout import PACKAGE
 from locks_and_quorums.quiz import QuestionError, interview, reveal, show
 from locks_and_quorums.quiz.course import HOME, open_course
 
+pytestmark = pytest.mark.slow
+
 HERE = Path(__file__).parent
 RELEASES = {"2766407": 18, "f022be3": 102, "b8f4801": 195}  # with their question counts
 

@@ -10,6 +10,8 @@ from locks_and_quorums.website.redirects.pages import (
 )
 from locks_and_quorums.website.serving import serve
 
+pytestmark = pytest.mark.slow
+
 BODY = """<link rel="icon" href="data:,"><section id="title"><h1>Title</h1>
 <p style="height: 300vh"></p><section id="fix"><h2>The fix</h2></section></section>"""
 

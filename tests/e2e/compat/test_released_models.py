@@ -16,7 +16,7 @@ from released_work import DUMPS, FOLDER
 from ..storage import RESTORE, rewrite_pages
 from ..studying import PREFIX, Student
 
-pytestmark = NEEDS_RUNNER
+pytestmark = [pytest.mark.slow, NEEDS_RUNNER]
 
 HAS_TEXT = """(text) => document.body.textContent.includes(text) ||
   [...document.querySelectorAll("input, textarea")].some((e) => e.value.includes(text))

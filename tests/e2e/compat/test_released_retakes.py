@@ -10,7 +10,7 @@ from playwright.sync_api import expect
 from ..interviewing import control, notes_field, unfold
 from ..studying import PREFIX, Student
 
-pytestmark = NEEDS_RUNNER
+pytestmark = [pytest.mark.slow, NEEDS_RUNNER]
 
 FOLDER = ROOT / "tests/compat/saved_work"
 DUMP = json.loads((FOLDER / "storage-348d8314.json").read_bytes())

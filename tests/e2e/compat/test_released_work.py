@@ -17,7 +17,7 @@ from locks_and_quorums.quiz import show
 from ..accessibility import violations_in_both_modes
 from ..storage import EVERYTHING, FILL, FIRST, RESTORE, SECOND, record, rewrite_pages
 
-pytestmark = NEEDS_RUNNER
+pytestmark = [pytest.mark.slow, NEEDS_RUNNER]
 
 MAPS = released_maps()
 EDITS = [each for each in SECOND["done"] if "code" in each]

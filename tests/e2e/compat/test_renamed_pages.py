@@ -10,7 +10,7 @@ from ..cells import offering
 from ..storage import FILL
 from ..studying import PREFIX
 
-pytestmark = NEEDS_RUNNER
+pytestmark = [pytest.mark.slow, NEEDS_RUNNER]
 
 OLD, NEW = "book/who-holds-the-lock", "book/distributed-locks"
 TEXT_OF = "(cell) => cell.querySelector('.cell_input pre').textContent.trimEnd()"

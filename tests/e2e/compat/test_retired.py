@@ -13,7 +13,7 @@ from locks_and_quorums.browser.migration import released_maps
 
 from ..studying import PREFIX
 
-pytestmark = NEEDS_RUNNER
+pytestmark = [pytest.mark.slow, NEEDS_RUNNER]
 
 SAVED = json.loads(
     (ROOT / "tests/compat/saved_work/storage-f022be3.json").read_text("utf-8")

@@ -15,6 +15,8 @@ from ..binder import running_binder
 from ..jupyterlab import PANEL, QUORUMS, Reader, answer, expect, expect_section
 from ..studying import COURSE, PREFIX, SOLVE, Student
 
+pytestmark = pytest.mark.slow
+
 TASK = open_task("finish-the-read")
 SOLUTION = f"%%task {TASK.name}\n{TASK.solution.strip()}"
 TODAY = "[new Date().getFullYear(), new Date().getMonth() + 1, new Date().getDate()]"
@@ -69,6 +71,7 @@ def solve_exercise(lab):
     )
 
 
+@pytest.mark.weekly
 def test_only_the_readers_own_runs_count_as_attempts(lab):
     row = visit(lab, "progress").locator(f"[data-chapter={QUORUMS}]")
     visit_chapter(lab)
@@ -85,6 +88,7 @@ def test_only_the_readers_own_runs_count_as_attempts(lab):
     expect(row.locator("td").nth(1)).to_have_text("Done")
 
 
+@pytest.mark.weekly
 def test_an_edited_cell_is_graded_or_says_why_not(lab):
     visit_chapter(lab)
     lab.submit(lab.cell("%%task"), f"import math  # by Ann\n{SOLUTION}\nmath.pi")
@@ -105,6 +109,7 @@ def test_an_edited_cell_is_graded_or_says_why_not(lab):
     expect(cell.locator("[data-task]")).to_have_attribute("data-passed", "true")
 
 
+@pytest.mark.weekly
 def test_interview_practice_keeps_the_keys_and_the_address_to_itself(lab):
     tool = visit(lab, "interview-practice")
     cells, address = lab.page.evaluate(f"{PANEL}.model.cells.length"), lab.page.url
@@ -127,6 +132,7 @@ def test_interview_practice_keeps_the_keys_and_the_address_to_itself(lab):
     lab.wait_for(QUORUMS)
 
 
+@pytest.mark.weekly
 def test_review_follows_another_notebook_and_links_to_a_section(lab):
     tool = visit(lab, "review")
     before = tool.text_content()
@@ -167,6 +173,7 @@ def set_plan(place, days, minutes):
     place.get_by_label("Minutes per day").press("Enter")
 
 
+@pytest.mark.weekly
 def test_the_plan_leads_into_a_chapter_and_on_to_its_next_item(lab):
     visit_chapter(lab)
     miss_in_a_quiz(lab, "B2")
@@ -197,6 +204,7 @@ def test_the_plan_leads_into_a_chapter_and_on_to_its_next_item(lab):
     lab.wait_for("progress")
 
 
+@pytest.mark.weekly
 def test_a_sections_task_lists_its_route_from_the_top(lab):
     name = "consistency-levels"
     lab.switch_to(name)
@@ -229,6 +237,7 @@ def test_a_sections_task_lists_its_route_from_the_top(lab):
     expect(lab.notebook.locator(".st-plan-step")).to_have_count(0)
 
 
+@pytest.mark.weekly
 def test_the_core_and_the_plan_lead_through_the_checklist(lab):
     lab.switch_to("checkout-across-services")
     for name, title in ("checklist", "Design checklist"), ("ticket-booking", "ticket"):
@@ -242,6 +251,7 @@ def test_the_core_and_the_plan_lead_through_the_checklist(lab):
         lab.wait_for(f"design-{name}")
 
 
+@pytest.mark.weekly
 def test_the_interview_day_leads_to_the_weak_topics_on_the_cheat_sheet(lab):
     miss_in_a_quiz(lab, "A1")
     plan = visit(lab, "progress")
@@ -333,6 +343,7 @@ def take_the_quiz(lab, quiz, missed):
     return {each.paper_id for each in asked}
 
 
+@pytest.mark.weekly
 def test_the_plan_leads_to_the_second_paper_and_its_report_to_a_chapter(lab):
     lab.page.evaluate(
         """() => {
@@ -379,6 +390,7 @@ def window_listeners(lab):
     return Counter(type for type in types if type not in ("resize", "scroll"))
 
 
+@pytest.mark.weekly
 @pytest.mark.parametrize(
     ("name", "cells"),
     [
@@ -407,6 +419,7 @@ def test_running_a_cell_again_leaves_no_listeners_behind(lab, name, cells):
     assert window_listeners(lab) == before
 
 
+@pytest.mark.weekly
 def test_the_tools_follow_the_dark_theme(lab):
     visit(lab, "progress")
     lab.notebook.locator("h1").scroll_into_view_if_needed()
@@ -420,6 +433,7 @@ def test_the_tools_follow_the_dark_theme(lab):
         lab.screenshot(f"dark-{name}")
 
 
+@pytest.mark.weekly
 def test_a_stored_verdict_does_not_count(lab):
     solve_exercise(lab)
     lab.command("docmanager:save")

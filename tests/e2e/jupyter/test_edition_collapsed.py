@@ -6,6 +6,8 @@ from ..accessibility import violations
 from ..binder import running_binder
 from ..jupyterlab import QUORUMS, SPLASH, Reader, expect
 
+pytestmark = pytest.mark.weekly
+
 CLEAR = "rgba(0, 0, 0, 0)"
 BAR = ".jp-InputPlaceholder > .jp-Placeholder-content"
 

@@ -20,6 +20,8 @@ from ..binder import running_jupyterlab
 from ..jupyterlab import PANEL, Reader, expect
 from ..lessons import course
 
+pytestmark = pytest.mark.weekly
+
 CHAPTER = "distributed-locks"
 TASK = open_task("build-a-redis-lock")
 MARK = "<b>my own answer</b>"

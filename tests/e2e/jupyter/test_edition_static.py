@@ -16,6 +16,8 @@ from locks_and_quorums.edition.course import Course
 from ..binder import running_jupyterlab
 from ..jupyterlab import PANEL, Reader, expect
 
+pytestmark = pytest.mark.weekly
+
 CHAPTER = "race-conditions"
 CELLS = Course(ROOT).pages[CHAPTER].cells
 COVERED = spoilers(CELLS)

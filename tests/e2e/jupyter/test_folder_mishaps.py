@@ -17,6 +17,8 @@ from locks_and_quorums.servers import wait_until
 from ..binder import running_jupyterlab
 from ..jupyterlab import KERNEL, QUORUMS, Reader, expect
 
+pytestmark = pytest.mark.slow
+
 QUESTIONS = ["B2k", "B3k", "B1b"]
 # The chapter has these in its simulation's cell, which is slow to run.
 IMPORTS = "from locks_and_quorums.quiz import show\n%load_ext locks_and_quorums.grading"

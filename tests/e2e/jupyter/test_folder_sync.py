@@ -20,6 +20,8 @@ from locks_and_quorums.browser.widget import GLUE, StoreWidget
 from locks_and_quorums.edition.folder_sync import FolderSync
 from locks_and_quorums.website.serving import serve
 
+pytestmark = pytest.mark.slow
+
 SAVED = ROOT / "tests/compat/saved_work"
 STORE = join(ROOT / "locks_and_quorums/quiz/scripts/store.js")
 STORE += "export { dropAnswers, readRecord, recordIds, recordQuestion, removeRecord, "

@@ -19,6 +19,8 @@ from locks_and_quorums.servers import wait_until
 
 from ..jupyterlab import PANEL, SPLASH, Reader, expect
 
+pytestmark = pytest.mark.weekly
+
 TASK = open_task("finish-the-read")
 SOLUTION = f"%%task {TASK.name}\n{TASK.solution.strip()}  # Ann's own work"
 

@@ -14,6 +14,8 @@ from locks_and_quorums.quiz import show
 from ..binder import running_jupyterlab
 from ..small_book import DATA, notebook_of
 
+pytestmark = pytest.mark.weekly
+
 ROOT = Path(__file__).resolve().parents[3]
 CELLS = [
     "from locks_and_quorums.figures import knobs\n"

@@ -10,6 +10,8 @@ from ..binder import running_binder
 from ..designing import link, records
 from ..jupyterlab import PANEL, Reader, expect
 
+pytestmark = pytest.mark.weekly
+
 WORKBENCH, CHECKLIST = "design-workbench", "design-checklist"
 CELLS = f"{PANEL}.model.toJSON().cells.map((cell) => [cell.cell_type, cell.source])"
 

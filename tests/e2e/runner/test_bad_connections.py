@@ -12,7 +12,7 @@ from ..cells import COUNT, PAGE, START, Cells
 from ..offline import CONTROLLED, wait_for_promised
 from ..reader import Reader
 
-pytestmark = [NEEDS_RUNNER, pytest.mark.weekly]
+pytestmark = [pytest.mark.weekly, NEEDS_RUNNER]
 
 # Resolves `copyTried` once the page has dealt with the editor's response.
 WATCH_THE_COPY = """const realFetch = fetch;

@@ -9,7 +9,7 @@ from playwright.sync_api import expect
 from ..cells import START, offering
 from ..pressing import expect_in_view
 
-pytestmark = NEEDS_RUNNER
+pytestmark = [pytest.mark.slow, NEEDS_RUNNER]
 
 PAGE = "book/own-experiments.html"
 MODEL, SAMPLE, PICTURE, TABLE, SEARCH = range(5)

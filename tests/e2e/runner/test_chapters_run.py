@@ -14,7 +14,7 @@ from locks_and_quorums.grading import open_task
 
 from ..conftest import open_covers
 
-pytestmark = NEEDS_RUNNER
+pytestmark = [pytest.mark.slow, NEEDS_RUNNER]
 
 PAGES = [  # one with a race, one with nodes that send messages, and one with a table
     "book/race-conditions",

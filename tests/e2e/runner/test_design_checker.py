@@ -1,11 +1,12 @@
 """The design checker runs in the page, and its verdict fits a phone."""
 
+import pytest
 from building import NEEDS_RUNNER
 from playwright.sync_api import expect
 
 from locks_and_quorums.grading import open_task
 
-pytestmark = NEEDS_RUNNER
+pytestmark = [pytest.mark.slow, NEEDS_RUNNER]
 START = 60_000  # milliseconds that Python may take to start, on a busy machine
 RECORD_CHANGES = """(status) => {
   window.changes = [];

@@ -19,7 +19,7 @@ from ..offline import CONTROLLED, KEPT, wait_for_promised
 from ..reader import reading
 from ..sample_site import NAME
 
-pytestmark = NEEDS_RUNNER
+pytestmark = [pytest.mark.slow, NEEDS_RUNNER]
 
 CODES = "[...document.querySelectorAll('[data-run] .cell_input pre')]"
 SOURCES = f"return {CODES}.map((code) => code.textContent)"

@@ -9,7 +9,7 @@ from releases.records import read_code
 
 from ..cells import START
 
-pytestmark = NEEDS_RUNNER
+pytestmark = [pytest.mark.slow, NEEDS_RUNNER]
 
 # For each chapter, an edit of its model that changes the table.
 EDITS = {

@@ -9,7 +9,7 @@ from playwright.sync_api import expect
 
 from ..accessibility import violations_in_both_modes
 
-pytestmark = NEEDS_RUNNER
+pytestmark = [pytest.mark.slow, NEEDS_RUNNER]
 
 CHAPTER = next(each for each in CHAPTERS if len(Section(each).folded) == 1)
 OWN_CHECK = "def show_result(*given):\n    print('My own check')"

@@ -9,7 +9,7 @@ from locks_and_quorums.website.serving import Pages, serve
 from ..cells import PAGE, START
 from ..offline import CONTROLLED, KEPT, wait_for_promised
 
-pytestmark = NEEDS_RUNNER
+pytestmark = [pytest.mark.slow, NEEDS_RUNNER]
 
 SCOPES = """async () => (await navigator.serviceWorker.getRegistrations())
   .map((each) => new URL(each.scope).pathname).sort()"""
@@ -69,6 +69,7 @@ def test_ordinary_python_runs_twice(chapter, name):
     assert [run(chapter, PRINTS_42[name]) for _ in range(2)] == ["42", "42"]
 
 
+@pytest.mark.weekly
 @pytest.mark.parametrize(
     "code",
     [

@@ -15,7 +15,7 @@ from locks_and_quorums.website.serving import Pages, serve
 
 from ..cells import COUNT, PAGE, START
 
-pytestmark = NEEDS_RUNNER
+pytestmark = [pytest.mark.slow, NEEDS_RUNNER]
 
 # Stands in for Pyodide's script, and loads it. Keeps what the worker will take away,
 # and looks into the module `js` once Python has started, before it is dropped.

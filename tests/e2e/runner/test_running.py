@@ -11,7 +11,7 @@ from selenium.webdriver.common.keys import Keys
 from ..cells import CELL, COUNT, DRAWN, PAGE, TASK, Cells
 from ..reader import reading
 
-pytestmark = NEEDS_RUNNER
+pytestmark = [pytest.mark.slow, NEEDS_RUNNER]
 
 # What stands in the box of the judge: a fold by its words, all else by its kind.
 PARTS_OF_THE_ANSWER = f"""{CELL}

@@ -8,7 +8,7 @@ from playwright.sync_api import expect
 
 from ..cells import COUNT, DRAWN, PAGE, START, TASK, offering
 
-pytestmark = NEEDS_RUNNER
+pytestmark = [pytest.mark.slow, NEEDS_RUNNER]
 
 RIGHT = """%%task find-the-rule
 def broken(shop):

@@ -9,6 +9,8 @@ from playwright.sync_api import expect
 from ..pages import CHAPTERS, PHONE
 from ..storage import FILL
 
+pytestmark = pytest.mark.slow
+
 CHAPTER = CHAPTERS[0]
 
 

@@ -18,6 +18,8 @@ from ..answering import answer, place, question, verdict
 from ..cells import PAGE
 from ..storage import EVERYTHING, NO_STORAGE, RESTORE, SECOND, record, rewrite_pages
 
+pytestmark = pytest.mark.slow
+
 SCRIPTS = ROOT / "locks_and_quorums" / "browser" / "scripts"
 EXERCISE = '[data-cell="exercise:find-the-rule"]'
 RIGHT, WRONG = "The second write rests", "Both cooks act"

@@ -5,6 +5,8 @@ from playwright.sync_api import expect
 
 from ..studying import Student, carry, time_of
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture
 def devices(open_context, server):

@@ -18,6 +18,8 @@ from ..interviewing import (
 from ..storage import RESTORE
 from ..studying import Student, carry
 
+pytestmark = pytest.mark.slow
+
 APART = {"laptop": ["laptop"], "phone": ["phone"]}
 BOTH = ["laptop", "phone"]
 SHOWN = """() => {

@@ -1,8 +1,11 @@
 """A diagram in the precomputed preview of an Explore cell."""
 
+import pytest
 from playwright.sync_api import expect
 
 from ..cells import PAGE
+
+pytestmark = pytest.mark.weekly
 
 
 def test_the_quorum_preview_follows_its_sliders_and_is_not_clipped(page, samples):

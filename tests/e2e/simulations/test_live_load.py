@@ -12,6 +12,8 @@ from locks_and_quorums.topics.sharding.live import SIMULATION as SHARDS
 from ..cells import offering
 from ..frames import READY, address_of
 
+pytestmark = pytest.mark.weekly
+
 # What the picture's summary says before each of the guide's buttons.
 BREAKER_STEPS = [
     " 0 errors",

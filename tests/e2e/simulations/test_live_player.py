@@ -17,6 +17,8 @@ from ..accessibility import violations
 from ..cells import offering
 from ..reader import reading
 
+pytestmark = pytest.mark.weekly
+
 CHAPTER = "book/cascading-failures.html"
 # Animation frames come only when a test asks for them, so nothing here is timed.
 MANUAL_FRAMES = """<script>

@@ -8,6 +8,8 @@ from ..conftest import open_covers
 from ..frames import address_of
 from ..pages import first_page_with
 
+pytestmark = pytest.mark.weekly
+
 FILES = files_by_name("live")
 # Every drawing begins by reading a width, which also forces a layout.
 COUNT_MEASUREMENTS = """

@@ -1,6 +1,10 @@
 """A live simulation's switches show whether they are a fault or a defense."""
 
+import pytest
+
 from ..accessibility import violations_in_both_modes
+
+pytestmark = pytest.mark.weekly
 
 
 def test_the_hang_switch_is_not_colored_like_a_defense(page, server):

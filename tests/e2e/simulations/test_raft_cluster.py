@@ -7,6 +7,8 @@ from locks_and_quorums.topics.raft.live import GUIDE, SIMULATION
 
 from ..frames import READY, address_of
 
+pytestmark = pytest.mark.weekly
+
 VIOLATED = "[data-holds=false]"
 
 

@@ -16,6 +16,8 @@ from locks_and_quorums.website.serving import serve
 
 from ..reader import reading
 
+pytestmark = pytest.mark.slow
+
 ATTACK = ["write", "ack", "reload", "read", "response"]
 LISTED = "raft-log-repair"
 PRESS_WITH_LEAST_SCROLLING = """(button) => {
@@ -89,6 +91,7 @@ def outcome(page):
     return page.locator(".sim").get_attribute("data-outcome")
 
 
+@pytest.mark.weekly
 @pytest.mark.parametrize("name", SIMULATIONS)
 def test_a_simulation_fits_a_phone_from_start_to_finish(open_page, name):
     page = open_page(viewport={"width": 360, "height": 740}, reduced_motion="reduce")

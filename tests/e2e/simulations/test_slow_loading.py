@@ -1,6 +1,9 @@
 """A simulation becomes usable before the rest of its page has loaded."""
 
+import pytest
 from playwright.sync_api import expect
+
+pytestmark = pytest.mark.weekly
 
 CHAPTER = "book/race-conditions.html"
 

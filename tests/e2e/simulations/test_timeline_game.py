@@ -8,6 +8,8 @@ from locks_and_quorums.topics.linearizability.simulation_timeline import PUZZLES
 
 from ..accessibility import violations_in_both_modes
 
+pytestmark = pytest.mark.weekly
+
 PAGE = "book/linearizability.html"
 PHONE = {"viewport": {"width": 360, "height": 740}, "has_touch": True}
 

@@ -3,6 +3,8 @@
 import pytest
 from playwright.sync_api import expect
 
+pytestmark = pytest.mark.weekly
+
 PHONE = {"viewport": {"width": 360, "height": 740}, "has_touch": True}
 SLIDERS = {
     "live": ("sharding", "[data-control=traffic] input"),

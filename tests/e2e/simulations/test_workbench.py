@@ -27,6 +27,8 @@ from ..accessibility import violations_in_both_modes
 from ..conftest import pasted
 from ..designing import CHECKLIST, PHONE, PRINTED, WORKBENCH, link, records
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture
 def phone(open_page, server):
@@ -55,6 +57,7 @@ def save_brief(page, name, design, accept):
     page.reload()
 
 
+@pytest.mark.weekly
 def test_from_eventual_everywhere_to_safe(phone):
     press(phone, "Free play")
     press(phone, "Eventual everywhere")
@@ -85,6 +88,7 @@ def test_from_eventual_everywhere_to_safe(phone):
     assert violations_in_both_modes(phone, ".wb") == []
 
 
+@pytest.mark.weekly
 def test_the_tour_resumes_and_leads_into_free_play(phone):
     for fields in [
         {"read": "session"},
@@ -108,6 +112,7 @@ def test_the_tour_resumes_and_leads_into_free_play(phone):
     expect(phone.locator("#wb-write")).to_have_value("key")
 
 
+@pytest.mark.weekly
 def test_a_counterexample_loads_on_demand_and_plays(phone):
     phone.route(
         "**/stale-profile.js",
@@ -145,6 +150,7 @@ def test_the_page_agrees_with_python(phone, server):
         )
 
 
+@pytest.mark.weekly
 def test_a_brief_is_met_by_keyboard_with_only_the_risk_it_needs(phone):
     def activate(target, key="Enter"):
         target.focus()
@@ -212,6 +218,7 @@ def statuses(page):
     return [page.locator(f".wb [data-node={name}]") for name in ("Search", "Catalog")]
 
 
+@pytest.mark.weekly
 @pytest.mark.parametrize(
     ("write", "ack", "accept", "expected"),
     [
@@ -235,6 +242,7 @@ def test_a_dead_link_is_blamed_on_the_service_that_causes_it(
         expect(node).to_contain_text("safe" if status == "OK" else "1 broken")
 
 
+@pytest.mark.weekly
 def test_a_brief_shows_its_services_on_a_phones_first_screen(phone):
     press(phone, "Briefs")
     for brief in BRIEFS.values():
@@ -246,6 +254,7 @@ def test_a_brief_shows_its_services_on_a_phones_first_screen(phone):
         assert search["y"] + search["height"] - tabs["y"] < PHONE["height"]
 
 
+@pytest.mark.weekly
 def test_a_steps_number_shares_the_baseline_of_its_first_line(phone):
     phone.click("[data-invariant] button")
     # A marker can't be measured, so put an empty box on each of the two baselines.
@@ -371,6 +380,7 @@ def test_the_workbench_works_when_storage_is_full(phone):
     expect(phone.locator(".wb")).to_contain_text("isn’t saving")
 
 
+@pytest.mark.weekly
 def test_a_counterexample_opens_in_every_engine(reader):
     reader.open(WORKBENCH[1:])
     reader.click("[data-invariant] button")
@@ -378,6 +388,7 @@ def test_a_counterexample_opens_in_every_engine(reader):
     assert reader.count("dialog .sim-history li") == 2
 
 
+@pytest.mark.weekly
 @pytest.mark.parametrize("start", ["", "#main-content"])
 def test_back_leaves_a_linked_design_but_a_jump_does_not(phone, server, start):
     banner = phone.get_by_text("This design came from a link")
@@ -397,6 +408,7 @@ def test_back_leaves_a_linked_design_but_a_jump_does_not(phone, server, start):
     expect(banner).to_be_visible()
 
 
+@pytest.mark.weekly
 def test_a_damaged_percent_encoded_link_is_reported(phone, server):
     phone.goto(server + WORKBENCH + "#design%3Dfaults%2")
     expect(phone.locator(".wb [role=alert]")).to_contain_text("damaged")

@@ -11,6 +11,8 @@ from locks_and_quorums.quiz.study.priorities import CORE
 from ..accessibility import violations
 from ..studying import COURSE, Student, attempt
 
+pytestmark = pytest.mark.slow
+
 TOPICS = [id for id, each in COURSE.questions.items() if each.usual]
 ENTRIES = ".sc-usual:visible"
 

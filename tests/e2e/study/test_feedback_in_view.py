@@ -7,6 +7,8 @@ from playwright.sync_api import expect
 
 from ..pressing import SCREENS, button, expect_in_view, press_at
 
+pytestmark = pytest.mark.slow
+
 RIGHT, WRONG = "[data-right]", ":not([data-right])"
 SEED = "localStorage['locks-and-quorums:seed'] = '3'"  # of the options' order
 TOP = "(element) => element.getBoundingClientRect().top + scrollY"

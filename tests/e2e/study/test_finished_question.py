@@ -15,6 +15,8 @@ from ..pressing import (
 )
 from ..studying import SOLVE, Student
 
+pytestmark = pytest.mark.slow
+
 SEED = "localStorage['locks-and-quorums:seed'] = '3'"  # of the options' order
 TYPES = ("single", "multiple", "picture", "numeric", "order")
 OPEN, FINISHED = ["Check", "Show answer"], ["Next question", "Start over"]

@@ -1,10 +1,13 @@
 """The whole loop in each engine: quiz, chapter, review, and a move to a new profile."""
 
 import pytest
+from harness.engine_programs import ENGINES
 from selenium.webdriver import Keys
 
 from ..reader import reading
 from ..studying import COURSE, PREFIX, SOLVE
+
+pytestmark = pytest.mark.slow
 
 # A clock that the test sets, and a day with time for everything. Downloads are
 # intercepted, because WebKit's driver can't save them;
@@ -52,6 +55,7 @@ def take_quiz(reader):
 
 
 @pytest.mark.smoke
+@pytest.mark.parametrize("engine", ENGINES, indirect=True)  # none of them is weekly
 def test_quiz_chapter_review_and_a_new_profile(engine, site, tmp_path):
     file = tmp_path / "progress.json"
     with reading(engine, site, HEAD) as reader:

@@ -7,6 +7,8 @@ import sys
 import pytest
 from building import NEEDS_RUNNER, ROOT
 
+pytestmark = pytest.mark.weekly
+
 # In a process of its own, because Playwright can't be started twice in one thread.
 SHORT_RUN = """
 import json, sys

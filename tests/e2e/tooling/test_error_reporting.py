@@ -4,6 +4,8 @@ import pytest
 
 from ..reader import reading
 
+pytestmark = pytest.mark.weekly
+
 FAULTS = {
     "throws": ("<script>throw new Error('oops')</script>", "oops"),
     "rejects": ("<script>Promise.reject('no')</script>", "rejected: no"),

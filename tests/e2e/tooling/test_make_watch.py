@@ -9,6 +9,8 @@ import pytest
 from building import ROOT
 from playwright.sync_api import expect
 
+pytestmark = pytest.mark.weekly
+
 CHAPTER = "book/race-conditions"
 CONTENTS = f"""\
 format: jb-book

@@ -2,6 +2,8 @@
 
 import pytest
 
+pytestmark = pytest.mark.slow
+
 KEPT = "[localStorage, sessionStorage].map((each) => each.length)"
 SEEN = "[innerWidth, matchMedia('(prefers-color-scheme: dark)').matches]"
 

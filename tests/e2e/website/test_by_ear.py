@@ -13,6 +13,8 @@ from ..listening import Listener
 from ..storage import rewrite_pages
 from ..studying import Student
 
+pytestmark = pytest.mark.slow
+
 weekly = pytest.mark.weekly
 
 
@@ -58,6 +60,7 @@ def test_an_import_says_whether_it_worked(student):
         listener.hears(result)  # after a file chooser, Orca ignores a move of the focus
 
 
+@pytest.mark.weekly
 @weekly
 def test_a_slider_speaks_its_charts_new_finding(page, server):
     page.goto(f"{server}/book/distributed-locks.html")
@@ -71,6 +74,7 @@ def test_a_slider_speaks_its_charts_new_finding(page, server):
     listener.hears(finding.inner_text())
 
 
+@pytest.mark.weekly
 @weekly
 @pytest.mark.parametrize("address", ["book/quiz.html", "book/raft.html", "search.html"])
 def test_the_skip_link_passes_the_toolbar(page, server, address):
@@ -102,6 +106,7 @@ def test_an_exam_says_once_that_its_last_minute_has_begun(student):
     assert listener.heard == ["60 seconds left."]
 
 
+@pytest.mark.weekly
 @weekly
 def test_a_challenge_speaks_its_goal_and_moves_and_can_be_reread(page, server):
     page.goto(f"{server}/book/distributed-locks.html")
@@ -119,6 +124,7 @@ def test_a_challenge_speaks_its_goal_and_moves_and_can_be_reread(page, server):
     assert not figure.locator(":is(.sim-narration, .sim-outcome)[role=status]").count()
 
 
+@pytest.mark.weekly
 @weekly
 @pytest.mark.parametrize("name", ["quorums", "design-wallet"])
 def test_a_diagram_is_read_as_its_description_alone(page, server, name):
@@ -129,6 +135,7 @@ def test_a_diagram_is_read_as_its_description_alone(page, server, name):
     assert set(labels.evaluate_all(is_hidden)) == {True}
 
 
+@pytest.mark.weekly
 @weekly
 @NEEDS_RUNNER
 def test_a_first_run_speaks_its_start_and_result_but_no_percentage(context, samples):
@@ -143,6 +150,7 @@ def test_a_first_run_speaks_its_start_and_result_but_no_percentage(context, samp
     assert not [each for each in listener.heard if "%" in each]
 
 
+@pytest.mark.weekly
 @weekly
 def test_a_copy_is_spoken(page, server):
     page.goto(f"{server}/book/quorums.html")
@@ -152,6 +160,7 @@ def test_a_copy_is_spoken(page, server):
     listener.hears("Copied")
 
 
+@pytest.mark.weekly
 @weekly
 def test_a_timer_speaks_when_it_is_pressed_but_not_while_it_counts(student):
     page = student.page
@@ -167,6 +176,7 @@ def test_a_timer_speaks_when_it_is_pressed_but_not_while_it_counts(student):
     assert listener.heard == ["The timer is running.", "The timer is paused."]
 
 
+@pytest.mark.weekly
 @weekly
 def test_the_workbench_speaks_a_new_problem_and_the_whole_score(student):
     page = student.open("design-workbench").page
@@ -182,6 +192,7 @@ def test_the_workbench_speaks_a_new_problem_and_the_whole_score(student):
     listener.hears(". ".join(tiles))
 
 
+@pytest.mark.weekly
 @weekly
 def test_a_live_simulation_speaks_a_line_in_one_piece_and_a_servers_state(
     browser, tmp_path

@@ -7,6 +7,8 @@ from playwright.sync_api import expect
 from locks_and_quorums.website.contents.cards import cards_in
 from locks_and_quorums.website.contents.toc import notebooks
 
+pytestmark = pytest.mark.slow
+
 CARDS = ".course-challenges a"
 COUNT = sum(len(cards_in(ROOT, page)) for page in notebooks(ROOT))
 PHONE = {"width": 360, "height": 740}

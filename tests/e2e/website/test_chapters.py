@@ -8,6 +8,8 @@ from locks_and_quorums.website.serving import serve
 
 from ..accessibility import violations_in_both_modes
 
+pytestmark = pytest.mark.weekly
+
 # In the fold of the small chapter, its heading, and its label.
 PLACES = ["deep", "further-with-three-buyers-a-race", "three-buyers"]
 

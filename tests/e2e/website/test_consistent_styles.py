@@ -6,6 +6,8 @@ from building import NEEDS_RUNNER
 from ..cells import PAGE
 from ..conftest import open_covers
 
+pytestmark = pytest.mark.weekly
+
 PHONE = {"viewport": {"width": 360, "height": 740}, "has_touch": True}
 PAGES = ["index", "raft", "quiz", "usual-answers", "design-auction", "design-wallet"]
 OUTRANKED = """() => {

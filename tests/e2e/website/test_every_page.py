@@ -14,6 +14,8 @@ from ..conftest import started
 from ..reader import reading
 from ..watching import REFUSE_STORAGE
 
+pytestmark = pytest.mark.weekly
+
 PAGES = pages_of_the_book()
 CHAPTER = next(name for name in PAGES if (ROOT / f"{name}.ipynb").exists())
 KINDS = [

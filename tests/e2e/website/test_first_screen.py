@@ -8,6 +8,8 @@ from building import ROOT, pages_of_the_book
 
 from ..reader import reading
 
+pytestmark = pytest.mark.weekly
+
 SCREENS = [(360, 740), (1280, 800)]  # CSS pixels: a phone and a desktop
 LANDING, *OTHERS = pages_of_the_book()
 CHAPTERS = [

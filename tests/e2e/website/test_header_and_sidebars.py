@@ -11,6 +11,8 @@ from ..cells import PAGE as SAMPLE
 from ..conftest import open_covers
 from ..pages import CHAPTERS, PHONE, brightness
 
+pytestmark = pytest.mark.weekly
+
 CHAPTER = CHAPTERS[0]
 PRIVATE_USE = re.compile("[\ue000-\uf8ff]")  # where icon fonts put their glyphs
 
@@ -469,7 +471,6 @@ def test_the_sign_between_two_keys_can_be_read(page, server):
         assert paper - sum(parts) / 3 > 100
 
 
-@pytest.mark.weekly
 def test_tab_goes_through_the_contents_that_enter_has_opened(page, server):
     page.goto(f"{server}/book/index.html")
     page.get_by_role("button", name="Course contents").press("Enter")

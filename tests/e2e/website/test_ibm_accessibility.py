@@ -11,6 +11,8 @@ import os
 import pytest
 from building import KINDS, ROOT
 
+pytestmark = pytest.mark.weekly
+
 ENGINE = ROOT / "tools/accessibility/node_modules/accessibility-checker-engine/ace.js"
 # Axe looks at every page. What this engine finds beside it is in what all pages of a
 # kind share; and a phone shows the same parts in another style.

@@ -7,6 +7,7 @@ from functools import partial
 
 import pytest
 from building import ROOT, pages_of_the_book
+from harness.engine_programs import ENGINES
 from selenium.webdriver.common.keys import Keys
 
 from ..journey import (
@@ -15,6 +16,8 @@ from ..journey import (
     place_a_bet,
     verdict_on,
 )
+
+pytestmark = pytest.mark.slow
 
 PAGES = pages_of_the_book()
 CHAPTER = next(name for name in PAGES if (ROOT / f"{name}.ipynb").exists())
@@ -33,6 +36,7 @@ def chapter(reader):
 
 
 @pytest.mark.smoke
+@pytest.mark.parametrize("engine", ENGINES, indirect=True)  # none of them is weekly
 def test_the_first_chapters_race_is_played_on_its_diagram(chapter):
     figure = '[data-play="race-condition"]'
     chapter.click(f"{figure} .sim-tabs button:nth-child(2)")

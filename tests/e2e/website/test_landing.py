@@ -7,6 +7,8 @@ from playwright.sync_api import expect
 from locks_and_quorums.topics.cascading_failures.live import GUIDE
 from locks_and_quorums.website.contents.toc import notebooks
 
+pytestmark = pytest.mark.slow
+
 # A step scrolls once it has been painted.
 AFTER_SCROLLING = """async (element) => {
   for (const wait of [requestAnimationFrame, setTimeout, requestAnimationFrame])

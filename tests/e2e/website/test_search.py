@@ -14,6 +14,8 @@ from ..accessibility import violations_in_both_modes
 from ..pages import CHAPTERS
 from ..traffic import Traffic
 
+pytestmark = pytest.mark.weekly
+
 # The page that a reader who searches for these words wants first.
 WANTED = {
     "lease": "book/distributed-locks.html",

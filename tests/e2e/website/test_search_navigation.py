@@ -3,6 +3,8 @@
 import pytest
 from playwright.sync_api import expect
 
+pytestmark = pytest.mark.weekly
+
 
 @pytest.mark.parametrize("words", ["study plan", "export progress", "import progress"])
 def test_the_plan_and_its_file_are_found(page, server, words):

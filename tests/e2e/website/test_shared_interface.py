@@ -8,6 +8,8 @@ from ..accessibility import violations_in_both_modes
 from ..cells import PAGE, START
 from ..conftest import open_covers, show_all_code
 
+pytestmark = pytest.mark.weekly
+
 PHONE = {"width": 360, "height": 640}
 
 

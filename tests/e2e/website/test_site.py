@@ -16,6 +16,8 @@ from ..conftest import open_covers, pasted, show_all_code, watch
 from ..pages import CHAPTERS, PAGES, PHONE, brightness
 from ..traffic import Traffic
 
+pytestmark = pytest.mark.weekly
+
 # Chromium may ask its maker for things of its own; what counts is who asked.
 STARTED = "URL_REQUEST_START_JOB"
 

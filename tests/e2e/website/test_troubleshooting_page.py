@@ -6,6 +6,8 @@ from playwright.sync_api import expect
 from ..conftest import pasted
 from ..pages import PHONE
 
+pytestmark = pytest.mark.slow
+
 COMMANDS = "[data-symptom] :is(.highlight-sql, .highlight-bash, .highlight-ini)"
 COVERS_CODE = """blocks => blocks.filter((block) => {
   const code = document.createRange();

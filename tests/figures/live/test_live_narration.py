@@ -13,6 +13,8 @@ from locks_and_quorums.topics.circuit_breakers.live import SIMULATION as BREAKER
 from locks_and_quorums.topics.raft.live import SIMULATION as RAFT
 from locks_and_quorums.topics.sharding.live import SIMULATION as SHARDS
 
+pytestmark = pytest.mark.weekly
+
 # Nothing is drawn, so one object that accepts every call can be the whole document.
 DRIVER = """
 const anything = new Proxy(() => {}, {

@@ -18,6 +18,8 @@ from locks_and_quorums.grading.apart import as_json, from_json
 from locks_and_quorums.grading.task import Judged
 from locks_and_quorums.topics.cascading_failures.live import SIMULATION as STORM
 
+pytestmark = [pytest.mark.slow, pytest.mark.portable]
+
 SCRIPTS = HERE / "scripts"
 every_simulation = pytest.mark.parametrize(
     "simulation",

@@ -26,6 +26,8 @@ from locks_and_quorums.quiz.exports.revisions import (
     stored_revisions,
 )
 
+pytestmark = [pytest.mark.slow, pytest.mark.portable]
+
 
 @pytest.fixture
 def collection(tmp_path):
@@ -109,7 +111,6 @@ def test_a_new_edition_corrects_cards_and_keeps_the_readers_work(
     assert after["A4"].note().tags == ["withdrawn"]
 
 
-@pytest.mark.slow
 def test_the_released_deck_keeps_its_schedules_and_gets_todays_wording(
     load, collection
 ):

@@ -10,6 +10,8 @@ from locks_and_quorums.quiz.course import open_course
 from locks_and_quorums.quiz.exports import FORMATS
 from locks_and_quorums.quiz.exports.items import items_of
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.mark.parametrize("name", FORMATS)
 def test_the_command_writes_the_same_file_as_the_site(name, tmp_path, site):
@@ -19,6 +21,7 @@ def test_the_command_writes_the_same_file_as_the_site(name, tmp_path, site):
     assert filename in (site / "book/flashcards.html").read_text("utf-8")
 
 
+@pytest.mark.portable
 @pytest.mark.parametrize("path", ["missing/deck", "."])
 def test_an_unwritable_path_is_reported(path, tmp_path, capsys):
     assert main(["export", "--format", "gift", "--output", str(tmp_path / path)]) == 2
@@ -26,6 +29,7 @@ def test_an_unwritable_path_is_reported(path, tmp_path, capsys):
     assert not list(tmp_path.iterdir())
 
 
+@pytest.mark.portable
 def test_shuffling_keeps_the_key_and_favors_no_position():
     course, places = open_course(), Counter()
     copies = {f"A{n}": replace(course.questions["A4"], id=f"A{n}") for n in range(1000)}

@@ -13,11 +13,12 @@ from locks_and_quorums.quiz.exports.gift import gift_file
 from locks_and_quorums.quiz.exports.items import items_of
 from locks_and_quorums.quiz.question import PAPERS
 
+pytestmark = [pytest.mark.slow, pytest.mark.portable]
+
 PARSE = """const text = require("fs").readFileSync(0, "utf8");
 console.log(JSON.stringify(require("gift-pegjs").parse(text)));"""
 
 
-@pytest.mark.slow
 @pytest.mark.skipif(
     not (ROOT / "tools/gift/node_modules").exists() and not os.getenv("LOCKS_NO_SKIP"),
     reason="run `make tools/gift/node_modules`",

@@ -10,6 +10,8 @@ import pytest
 from locks_and_quorums.quiz.course import open_course
 from locks_and_quorums.quiz.exports.items import SELECT_ALL, items_of
 
+pytestmark = [pytest.mark.slow, pytest.mark.portable]
+
 
 @pytest.mark.parametrize("count", range(2, 9))
 def test_the_order_of_the_steps_gives_nothing_away(count):

@@ -12,6 +12,8 @@ from lxml.html import fragment_fromstring
 from locks_and_quorums.quiz.exports.items import items_of
 from locks_and_quorums.quiz.exports.qti import qti_package
 
+pytestmark = [pytest.mark.slow, pytest.mark.portable]
+
 
 def unwrapped(html):
     return re.sub(r'(?s)\A<div class="lq-html">(.*)</div>\Z', r"\1", html)

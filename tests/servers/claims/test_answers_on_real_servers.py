@@ -9,6 +9,8 @@ from questions import QUESTIONS, right_option, right_text
 from locks_and_quorums.servers.postgres import PostgresCluster
 from locks_and_quorums.servers.waiting import wait_until
 
+pytestmark = pytest.mark.slow
+
 WAITING = "SELECT count(*) FROM pg_stat_activity WHERE wait_event_type = 'Lock'"
 POSITION = "SELECT pg_current_wal_insert_lsn()::text"
 

@@ -12,6 +12,8 @@ from redis import Redis
 
 from locks_and_quorums.servers import PASSWORD, RedisNodes, wait_until
 
+pytestmark = pytest.mark.slow
+
 CROWD = 20
 
 

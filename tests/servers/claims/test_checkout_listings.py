@@ -11,6 +11,8 @@ from pasting import paste
 
 from locks_and_quorums.grading import judge
 
+pytestmark = pytest.mark.slow
+
 # The exercise's grader crashes a checkout between every two calls, and reruns it.
 # Its services know a step by one key, so the adapter drops the step's name.
 ADAPTER = """

@@ -17,6 +17,8 @@ from locks_and_quorums.servers import EtcdCluster, wait_until
 from locks_and_quorums.servers.etcd_client import coded
 from locks_and_quorums.servers.etcd_console import Etcdctl
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture
 def etcd(etcd_program):

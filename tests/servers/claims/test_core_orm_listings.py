@@ -14,6 +14,8 @@ from sqlalchemy.orm import DeclarativeBase, Session
 from locks_and_quorums.servers import PASSWORD
 from locks_and_quorums.servers.waiting import wait_until
 
+pytestmark = pytest.mark.slow
+
 WAITING = "SELECT count(*) FROM pg_stat_activity WHERE wait_event_type = 'Lock'"
 # Django's settings are global, so each of its buyers is a process.
 DJANGO = """

@@ -19,6 +19,8 @@ from sql_sessions import WAITING, waits
 
 from locks_and_quorums.servers.postgres import PostgresCluster
 
+pytestmark = pytest.mark.slow
+
 SERVICES = """
 CREATE TABLE catalog AS SELECT 'lamp' AS item, 2000 AS price;
 CREATE TABLE stock AS SELECT 1 AS id, 0 AS qty;"""

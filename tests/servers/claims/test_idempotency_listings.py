@@ -16,6 +16,8 @@ from locks_and_quorums.grading.lint import cases_of
 from locks_and_quorums.servers.waiting import wait_until
 from locks_and_quorums.topics.idempotency_and_queues import design, exercise
 
+pytestmark = pytest.mark.slow
+
 ANN, BOB = 1, 2
 
 

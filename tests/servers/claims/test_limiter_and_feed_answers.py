@@ -22,6 +22,8 @@ from locks_and_quorums.topics.design_news_feed import design as feed
 from locks_and_quorums.topics.design_news_feed import exercise as fan_out
 from locks_and_quorums.topics.design_rate_limiter import exercise_guesses
 
+pytestmark = pytest.mark.slow
+
 KEY = "bucket:acme"
 
 

@@ -10,6 +10,8 @@ from pasting import paste
 
 from locks_and_quorums.grading import open_task
 
+pytestmark = pytest.mark.slow
+
 OLD, NEW = 50_000, 240
 ALL = f"FROM generate_series(1, {OLD + NEW}) AS n"
 # The new rows are stored in no particular order, as they are once space is reused.

@@ -11,6 +11,8 @@ from runbook import actions, inline
 from locks_and_quorums.servers import PASSWORD, wait_until
 from locks_and_quorums.servers.pgbouncer import POOL_SIZE, PgBouncer
 
+pytestmark = pytest.mark.slow
+
 CONNECTIONS = "SELECT count(*) FROM pg_stat_activity WHERE usename = 'tenant'"
 ROLES = ("tenant", "other")
 

@@ -3,6 +3,8 @@
 import pytest
 from task_of_a_lab import definitions_of
 
+pytestmark = pytest.mark.slow
+
 WITH_R1, WITHOUT_R1 = ("r1", "r2", "r3"), ("r3", "r4", "r5")
 # The lab's replicas compare numbers, so a version's last digit holds its ID.
 IDS = 10

@@ -22,6 +22,8 @@ from locks_and_quorums.servers.postgres import PostgresCluster
 from locks_and_quorums.servers.waiting import wait_until
 from locks_and_quorums.topics.atomic_updates import exercise_buy_with_credit
 
+pytestmark = pytest.mark.slow
+
 LOCK_ORDER = "SELECT * FROM orders FOR UPDATE"
 
 

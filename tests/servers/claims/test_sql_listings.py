@@ -12,6 +12,8 @@ from sql_sessions import BLOCKED, counts, create, rows
 
 from locks_and_quorums.servers.waiting import wait_until
 
+pytestmark = pytest.mark.slow
+
 
 def test_checking_before_buying_oversells(db, race):
     create(db, "stock", "id int, qty int", (1, 1))

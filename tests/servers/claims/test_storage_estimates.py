@@ -11,6 +11,8 @@ from redis import Redis
 
 from locks_and_quorums.servers import PASSWORD
 
+pytestmark = pytest.mark.weekly
+
 COUNT = 5_000
 EACH = f"FROM generate_series(1, {COUNT}) AS n, CAST(md5(n::text) AS uuid) AS key"
 TABLES = """SELECT sum(pg_total_relation_size(oid)) FROM pg_class

@@ -25,6 +25,8 @@ from locks_and_quorums.topics.design_wallet import transfers
 from locks_and_quorums.topics.design_wallet.design import balances
 from locks_and_quorums.topics.idempotency_and_queues import design as gift_cards
 
+pytestmark = pytest.mark.slow
+
 
 def version(name, title=None):
     """Return the names that an exercise's solution, or one of its cases, defines."""

@@ -7,6 +7,8 @@ from locks_and_quorums.recordings import LEVELS
 from locks_and_quorums.recordings.scenarios.versions import SELECT, TABLES
 from locks_and_quorums.servers.postgres import PostgresCluster
 
+pytestmark = pytest.mark.slow
+
 SAVE = "UPDATE docs SET body = %s, version = version + 1 WHERE id = 1 AND version = 12"
 
 

@@ -16,6 +16,8 @@ from locks_and_quorums.grading.task import open_task
 from locks_and_quorums.topics.design_auction import design as auction
 from locks_and_quorums.topics.design_ride_matching import design as matching
 
+pytestmark = pytest.mark.slow
+
 AUCTION, RIDES = "bid-and-close", "accept-one-ride"
 END_NOW = "UPDATE auctions SET ends_at = clock_timestamp()"
 

@@ -17,6 +17,8 @@ from locks_and_quorums.servers import PASSWORD
 sys.path.append(str(Path(__file__).parents[2] / "designs"))
 from sample_designs import NAMES, PAIRS, get_then_delete, lock
 
+pytestmark = pytest.mark.slow
+
 ANYTHING = {"anything goes": lambda w: True}
 SCHEMA = """
 CREATE TABLE t (

@@ -16,6 +16,8 @@ from locks_and_quorums.topics.optimistic_locking import exercise as save
 from locks_and_quorums.topics.pessimistic_locking import exercise as pay
 from locks_and_quorums.topics.read_your_writes import exercise as cart
 
+pytestmark = pytest.mark.slow
+
 HANDLERS = {lock: ["acquire", "release"], buy: ["buy"], save: ["save"], pay: ["pay"]}
 HANDLERS |= {cart: ["add", "view"]}
 

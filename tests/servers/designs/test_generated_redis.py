@@ -28,7 +28,10 @@ from locks_and_quorums.designs.redis_commands import NAMES
 from locks_and_quorums.designs.redis_store import State
 from locks_and_quorums.servers import PASSWORD, RedisNodes
 
-pytestmark = pytest.mark.filterwarnings("ignore:.*setex:DeprecationWarning")
+pytestmark = [
+    pytest.mark.slow,
+    pytest.mark.filterwarnings("ignore:.*setex:DeprecationWarning"),
+]
 MODEL = Redis()
 SETUPS = {
     "lasting": DATA,

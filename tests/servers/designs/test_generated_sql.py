@@ -24,6 +24,8 @@ from locks_and_quorums.designs.calls import Run
 from locks_and_quorums.designs.orders import TWO_ORDERS
 from locks_and_quorums.servers import PASSWORD
 
+pytestmark = pytest.mark.slow
+
 MODEL = Postgres(TABLE + ROWS)
 RESET = f"ROLLBACK; DELETE FROM t; SELECT setval('t_id_seq', 1, false); {ROWS}"
 ROWS_AND_SERIAL = [

@@ -22,6 +22,8 @@ from locks_and_quorums.topics.design_auction import repair_scenarios as auction
 from locks_and_quorums.topics.design_job_scheduler.database import RUNS
 from locks_and_quorums.topics.design_ride_matching import repair_scenarios as rides
 
+pytestmark = pytest.mark.slow
+
 RIDE, BID, CLAIM = "repair-a-ride", "repair-a-bid", "repair-a-claim"
 GIVEN = {
     "COMPARE_AND_DELETE": COMPARE_AND_DELETE,

@@ -17,6 +17,8 @@ from locks_and_quorums.grading.lint import cases_of
 from locks_and_quorums.servers.waiting import wait_until
 from locks_and_quorums.topics.design_job_scheduler import database, exercise
 
+pytestmark = pytest.mark.slow
+
 MIDNIGHT, DAY = datetime(2025, 1, 1, tzinfo=UTC), timedelta(days=1)
 NIGHTLY = "0 0 * * *"
 ACCEPTED = {case.title: case.code for case in cases_of(exercise.NAME) if case.passes}

@@ -9,6 +9,8 @@ from locks_and_quorums.designs import Design, Postgres, request
 from locks_and_quorums.servers import PASSWORD
 from locks_and_quorums.servers.links import LinkProxy
 
+pytestmark = pytest.mark.slow
+
 SCHEMA = "CREATE TABLE orders (number int PRIMARY KEY);"
 # A deferred trigger runs in the COMMIT, so whoever has this lock can hold that up.
 SLOW_COMMIT = """

@@ -23,6 +23,8 @@ from locks_and_quorums.grading import open_task
 from locks_and_quorums.grading.task import task_names
 from locks_and_quorums.races import Race
 
+pytestmark = pytest.mark.weekly
+
 PAIRS = int(os.environ.get("LOCKS_PAIRS", "0"))
 SCHEMA = """
     CREATE TABLE items (id int PRIMARY KEY, qty int CHECK (qty >= 0), tag text UNIQUE);

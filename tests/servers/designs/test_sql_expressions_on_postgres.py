@@ -15,6 +15,8 @@ from locks_and_quorums.designs.store import RUNNING, Op, Raised
 from locks_and_quorums.designs.values import freeze, thaw
 from locks_and_quorums.servers import PASSWORD
 
+pytestmark = pytest.mark.slow
+
 ERROR, NOT_MODELED = "error", "not modeled"
 LSN = "'a/B374D848'::pg_lsn"
 TYPED = {

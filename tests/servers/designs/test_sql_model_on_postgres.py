@@ -15,6 +15,8 @@ from locks_and_quorums.designs.errors import Rejected
 from locks_and_quorums.designs.store import RUNNING, Op, Raised
 from locks_and_quorums.designs.values import freeze, thaw
 
+pytestmark = pytest.mark.slow
+
 ANN, BOB = 0, 2
 ID = UUID(int=7)
 NOON = datetime(2001, 2, 3, 12, tzinfo=UTC)

@@ -12,6 +12,8 @@ from sql_sessions import counts
 from locks_and_quorums.servers import PASSWORD
 from locks_and_quorums.servers.waiting import wait_until
 
+pytestmark = pytest.mark.slow
+
 SEATS = [f"A{n}" for n in range(1, 7)]
 ANNS, BOBS = SEATS[:4], SEATS[2:]
 SALE = listing("tickets-answer-sale")

@@ -21,6 +21,8 @@ from sql_sessions import workers
 from locks_and_quorums.designs import PaymentError
 from locks_and_quorums.grading import open_task
 
+pytestmark = pytest.mark.slow
+
 START = """INSERT INTO payment_attempts (order_id, key, card) VALUES (%s, 'k1', 'visa')
     ON CONFLICT (order_id, key) DO UPDATE SET key = excluded.key
     RETURNING result, charge_id, created_at < now() - interval '23 hours'"""

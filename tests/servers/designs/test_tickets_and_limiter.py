@@ -14,6 +14,8 @@ from locks_and_quorums.grading import open_task
 from locks_and_quorums.topics.design_rate_limiter import design as limiter
 from locks_and_quorums.topics.design_ticket_booking.scenarios import Shop
 
+pytestmark = pytest.mark.slow
+
 SCENARIOS = {
     "sell-a-seat": lambda pay: Shop(pay).expiring_hold(),
     "sell-by-bank-transfer": lambda pay: Shop(pay, transfers=True).race(),

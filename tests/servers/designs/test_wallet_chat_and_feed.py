@@ -24,6 +24,8 @@ from locks_and_quorums.topics.design_news_feed import design as feed
 from locks_and_quorums.topics.design_wallet import design as wallet
 from locks_and_quorums.topics.design_wallet import transfers
 
+pytestmark = pytest.mark.slow
+
 PROBLEMS = {
     "move-money-once": (transfers.scenarios, "transfer credit"),
     "top-up-by-webhook": (wallet.top_ups, "top_up on_result"),

@@ -8,6 +8,8 @@ import pytest
 
 from locks_and_quorums.publishing.listing import course_notebooks
 
+pytestmark = pytest.mark.slow
+
 LABS = [path for path in course_notebooks() if path.match("lab-*")]
 BROAD = re.compile(
     r"\b((Base)?Exception|(Attribute|Key|Lookup|Name|OS|Runtime|Type|Value"

@@ -11,6 +11,8 @@ from locks_and_quorums.servers.incidents.incident import NUMBERED
 from locks_and_quorums.servers.incidents.recovery import GOALS
 from locks_and_quorums.servers.incidents.shop import Shop
 
+pytestmark = pytest.mark.slow
+
 
 def test_no_report_belongs_to_only_one_failure():
     reports = [failure.report for failure in FAILURES.values()]

@@ -17,6 +17,8 @@ from suggestions import CHANGE, EDIT
 from locks_and_quorums.edition import write_edition
 from locks_and_quorums.publishing.listing import course_notebooks
 
+pytestmark = pytest.mark.slow
+
 # One lab for each kind of server.
 ON_EVERY_PUSH = {
     "lab-who-waits-for-a-row",

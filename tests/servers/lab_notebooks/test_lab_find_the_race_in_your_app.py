@@ -7,6 +7,8 @@ import pytest
 from listings import listing
 from task_of_a_lab import definitions_of, source_of
 
+pytestmark = pytest.mark.slow
+
 LAB = "lab-find-the-race-in-your-app"
 SOLUTION = listing("race-lab-solution")
 ATOMIC = """

@@ -12,6 +12,8 @@ from task_of_a_lab import definitions_of, source_of
 from locks_and_quorums.recordings.transcripts import output_of
 from locks_and_quorums.servers import wait_until
 
+pytestmark = pytest.mark.slow
+
 SOLUTION = listing("cancel-solution")
 CHECK_THEN_ACT = """
 def cancel(db, id):

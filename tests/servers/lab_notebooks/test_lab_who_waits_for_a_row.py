@@ -9,6 +9,8 @@ from task_of_a_lab import definitions_of, source_of
 
 from locks_and_quorums.servers.terminal import connections
 
+pytestmark = pytest.mark.slow
+
 LAB = "lab-who-waits-for-a-row"
 FIRST = "SELECT id FROM jobs WHERE NOT done ORDER BY id LIMIT 1 "
 ANY = "SELECT id FROM jobs WHERE NOT done ORDER BY random() LIMIT 1 "

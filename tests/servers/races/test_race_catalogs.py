@@ -3,6 +3,8 @@
 import pytest
 from racing import assert_fails, assert_inconclusive, assert_passes, one, stock
 
+pytestmark = pytest.mark.slow
+
 EXISTING = """
     CREATE FUNCTION touch() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RETURN NEW; END';
     CREATE FUNCTION price() RETURNS int LANGUAGE sql AS 'SELECT 1';

@@ -17,6 +17,8 @@ from racing import assert_inconclusive, assert_passes, both
 
 from locks_and_quorums.races import Race
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture
 def listener():

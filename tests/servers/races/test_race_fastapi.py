@@ -9,6 +9,8 @@ from fastapi import FastAPI
 from fastapi.testclient import TestClient
 from racing import assert_fails, both, every_sale_counts
 
+pytestmark = pytest.mark.slow
+
 READ, WRITE = "SELECT qty FROM items WHERE id = 1", "UPDATE items SET qty = %s"
 
 

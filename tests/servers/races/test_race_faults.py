@@ -19,6 +19,8 @@ from racing import (
 
 from locks_and_quorums.servers import PASSWORD
 
+pytestmark = pytest.mark.slow
+
 SELL = "UPDATE items SET qty = qty - 1 WHERE id = 1"
 
 

@@ -8,6 +8,8 @@ import pytest
 import time_machine
 from racing import assert_inconclusive, buy, buy_with_a_lock, every_sale_counts
 
+pytestmark = pytest.mark.slow
+
 FREEZERS = {
     "freezegun": lambda: freezegun.freeze_time("2001-02-03"),
     "time-machine": lambda: time_machine.travel("2001-02-03", tick=False),

@@ -25,6 +25,8 @@ from locks_and_quorums.races import Race
 from locks_and_quorums.servers import PASSWORD, RedisNodes
 from locks_and_quorums.servers.environment import _kept
 
+pytestmark = pytest.mark.slow
+
 INSERT = "INSERT INTO jobs VALUES (1)"
 
 

@@ -21,6 +21,8 @@ from sqlalchemy.orm import DeclarativeBase, Mapped, Session, mapped_column
 
 from locks_and_quorums.races import Race
 
+pytestmark = pytest.mark.slow
+
 ADVISORY = "SELECT array_agg(objid::int) FROM pg_locks WHERE locktype = 'advisory'"
 
 

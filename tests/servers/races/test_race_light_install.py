@@ -9,6 +9,8 @@ from cli.installing import Installation
 from listings import listing
 from race_projects import SQLALCHEMY
 
+pytestmark = pytest.mark.weekly
+
 # Like the full-stack FastAPI template's, it's autouse and comes first in the alphabet.
 FIRST_USER = """
 import pytest
@@ -27,7 +29,6 @@ def test_nothing_was_redirected():
 """
 
 
-@pytest.mark.weekly
 def test_a_folder_of_race_tests(postgres_program, redis_program, server, tmp_path):
     libraries, course = map(shlex.split, listing("race-install").splitlines())
     assert course[:3] == ["pip", "install", "--no-deps"]

@@ -14,6 +14,8 @@ import pytest
 from django.core import mail
 from racing import assert_fails, assert_inconclusive, assert_passes, both
 
+pytestmark = pytest.mark.slow
+
 
 def last_one_sends(cache, send, atomic):
     """Unless it's atomic, both callers can miss that they are the last."""

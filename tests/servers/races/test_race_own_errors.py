@@ -20,6 +20,8 @@ from racing import (
 
 from locks_and_quorums.races import postgres_link
 
+pytestmark = pytest.mark.slow
+
 UNLOCK = "FUNCTION pg_advisory_unlock_all"
 
 

@@ -14,6 +14,8 @@ from locks_and_quorums.servers import PASSWORD
 from locks_and_quorums.servers.postgres import PostgresCluster
 from locks_and_quorums.servers.redis_nodes import RedisNodes
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture(scope="module")
 def run(postgres_program, redis_program, tmp_path_factory):

@@ -17,6 +17,8 @@ from racing import (
     stock,
 )
 
+pytestmark = pytest.mark.slow
+
 SELL = "UPDATE items SET qty = qty - 1 WHERE id = %s"
 EITHER_FIRST = pytest.mark.parametrize("listed", [list, reversed])
 

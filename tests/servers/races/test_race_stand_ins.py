@@ -11,6 +11,8 @@ from race_projects import run_pytest
 
 from locks_and_quorums.races.plugin.environment import _without_login
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture
 def developers(server, redis_program):

@@ -28,6 +28,8 @@ from redis.retry import Retry
 from locks_and_quorums.races import Race, search
 from locks_and_quorums.servers import MissingServer
 
+pytestmark = pytest.mark.slow
+
 
 def always(replies):
     return True

@@ -20,6 +20,8 @@ from racing import (
 
 from locks_and_quorums.servers.waiting import wait_until
 
+pytestmark = pytest.mark.slow
+
 PROTOCOLS = pytest.mark.parametrize("protocol", [2, 3])
 
 

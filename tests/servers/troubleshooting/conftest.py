@@ -16,6 +16,8 @@ SYSTEMS = {
     "messy-15": (MessyShop, 15),
     "messy-18": (MessyShop, 18),
 }
+# The tidy shop has that PostgreSQL version too, and messy-18 has the same mess.
+EACH_SYSTEM = ["tidy", pytest.param("messy-15", marks=pytest.mark.weekly), "messy-18"]
 
 
 @pytest.fixture(scope="session")
@@ -36,7 +38,7 @@ def start(request):
     return kind(oldest=version)
 
 
-@pytest.fixture(scope="module", params=SYSTEMS)
+@pytest.fixture(scope="module", params=EACH_SYSTEM)
 def shared(request):
     with start(request) as shop:
         yield shop
@@ -57,7 +59,7 @@ def pooler(shop, pgbouncer_program):
     shop.pooler.restart()
 
 
-@pytest.fixture(params=SYSTEMS)
+@pytest.fixture(params=EACH_SYSTEM)
 def fresh(request):
     """A shop of the test's own, for a failure that can't be undone."""
     with start(request) as shop:

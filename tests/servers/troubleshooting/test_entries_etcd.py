@@ -16,6 +16,8 @@ from locks_and_quorums.servers.incidents.failures import FAILURES
 from locks_and_quorums.servers.processes import free_ports
 from locks_and_quorums.servers.sandbox import Sandbox
 
+pytestmark = pytest.mark.slow
+
 TIMEOUTS = dict(line.split("=") for line in actions("etcd-elections")[0][1].split())
 
 

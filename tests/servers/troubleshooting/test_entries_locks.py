@@ -16,6 +16,8 @@ from runbook import (
 from locks_and_quorums.servers import wait_until
 from locks_and_quorums.servers.incidents import console
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.mark.parametrize(
     ("name", "values", "balances"),

@@ -20,6 +20,8 @@ from runbook import actions, confirm, inline, messages, psql
 from locks_and_quorums.servers import wait_until
 from locks_and_quorums.servers.pgbouncer import POOL_SIZE
 
+pytestmark = pytest.mark.slow
+
 CONNECTIONS = "SELECT count(*) FROM pg_stat_activity WHERE usename = %s"
 
 

@@ -23,6 +23,8 @@ from shops import ShopWithTwoStandbys
 from locks_and_quorums.servers import PostgresCluster, wait_until
 from locks_and_quorums.servers.incidents import console
 
+pytestmark = pytest.mark.slow
+
 ORDERS = "SELECT count(*) FROM orders WHERE id >= 3"
 IS_CONNECTED = "SELECT count(*) FROM pg_stat_activity WHERE usename = %s"
 
@@ -260,7 +262,11 @@ def test_commits_finish_by_themselves_when_a_stalled_standby_returns(fresh):
 
 
 # Logical decoding needs a restart, and the tidy shop would show nothing more.
-@pytest.mark.parametrize("fresh", ["messy-15", "messy-18"], indirect=True)
+@pytest.mark.parametrize(
+    "fresh",
+    [pytest.param("messy-15", marks=pytest.mark.weekly), "messy-18"],
+    indirect=True,
+)
 def test_other_readers_of_the_log_are_neither_standbys_nor_to_blame(fresh):
     db1 = fresh.db1
     fresh.grant_what_it_needs("missing-standby")

@@ -2,6 +2,7 @@
 
 import re
 
+import pytest
 from on_call import findings
 from runbook import (
     actions,
@@ -13,6 +14,8 @@ from runbook import (
 )
 
 from locks_and_quorums.servers.incidents import console
+
+pytestmark = pytest.mark.slow
 
 SETTINGS = """SELECT (SELECT array_agg(setting) FROM pg_file_settings),
                      (SELECT array_agg(slot_name) FROM pg_replication_slots),

@@ -16,6 +16,8 @@ from shops import TidyShop
 from locks_and_quorums.servers import PASSWORD
 from locks_and_quorums.servers.incidents import console
 
+pytestmark = pytest.mark.slow
+
 
 def test_double_charge(shop):
     diagnose(shop, "double-charge")

@@ -13,6 +13,8 @@ from runbook import application_code, data_directory, part
 from locks_and_quorums.servers.postgres_server import PostgresServer
 from locks_and_quorums.servers.processes import free_ports
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.mark.parametrize(
     "name",

@@ -23,6 +23,8 @@ from locks_and_quorums.simulator import (
     check_linearizable,
 )
 
+pytestmark = pytest.mark.slow
+
 value = st.integers(0, 2)
 register_calls = st.one_of(
     st.tuples(st.just("read"), st.just(()), st.none() | value),

@@ -20,6 +20,8 @@ from locks_and_quorums.simulator.judging.history import in_order
 from locks_and_quorums.simulator.judging.pasted import parse_history
 from locks_and_quorums.simulator.judging.report import check_parsed
 
+pytestmark = pytest.mark.weekly
+
 
 @pytest.mark.parametrize("workload", WORKLOADS)
 def test_a_late_stale_read_is_found_without_revisiting_the_history(workload):

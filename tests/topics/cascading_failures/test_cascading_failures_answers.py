@@ -1,11 +1,14 @@
 """What the questions on a stalling service call right, worked out again in SimPy."""
 
+import pytest
 import simpy
 from questions import QUESTIONS, right_option, right_text
 from site_in_simpy import SECOND, SimpySite
 
 from locks_and_quorums.recordings.transcripts import output_of
 from locks_and_quorums.topics.cascading_failures.protocol import Site, stall
+
+pytestmark = pytest.mark.weekly
 
 
 def a_minute_after(load, tries, pause=0):

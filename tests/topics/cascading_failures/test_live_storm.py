@@ -11,6 +11,8 @@ from locks_and_quorums.topics.cascading_failures import protocol
 from locks_and_quorums.topics.cascading_failures.live import SIMULATION, Storm
 from locks_and_quorums.topics.cascading_failures.protocol import SECOND, Site, stall
 
+pytestmark = pytest.mark.slow
+
 
 def counts(events):
     kinds = Counter(event["kind"] for event in events)
@@ -26,7 +28,6 @@ def by_second(actions, seconds):
     ]
 
 
-@pytest.mark.slow
 def test_the_port_matches_event_for_event():
     kinds = assert_port_matches(SIMULATION, ticks=1_500, most_actions=12)
 

@@ -25,6 +25,8 @@ from locks_and_quorums.topics.circuit_breakers.protocol import (
     protected_call,
 )
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.mark.parametrize("load", [7, 33, 80, 100])
 def test_the_site_agrees_with_an_independent_simulation(load):

@@ -5,6 +5,8 @@ import pytest
 from locks_and_quorums.grading import judge
 from locks_and_quorums.topics.cascading_failures import uptime
 
+pytestmark = pytest.mark.slow
+
 NAME = "survive-the-stall"
 WEEKLY = pytest.mark.weekly
 BUDGET = """

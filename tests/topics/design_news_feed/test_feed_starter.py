@@ -4,6 +4,8 @@ import pytest
 
 from locks_and_quorums.topics.design_news_feed import design, exercise
 
+pytestmark = pytest.mark.slow
+
 
 def failures():
     exec(exercise.STARTER, code := {})
@@ -11,7 +13,6 @@ def failures():
     return [each.check() for each in design.feeds(*handlers)]
 
 
-@pytest.mark.slow
 def test_the_author_misses_her_post_and_a_follower_gets_them_out_of_order():
     posting, _, two_authors, *_ = failures()
 
@@ -19,7 +20,6 @@ def test_the_author_misses_her_post_and_a_follower_gets_them_out_of_order():
     assert two_authors.world.replies["Bob"] == [[99, 100]]
 
 
-@pytest.mark.slow
 def test_a_deleted_post_is_shown():
     replies = failures()[1].world.replies
 

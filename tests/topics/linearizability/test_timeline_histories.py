@@ -12,6 +12,8 @@ from locks_and_quorums.layout import PACKAGE
 from locks_and_quorums.simulator import CasRegister, check_linearizable
 from locks_and_quorums.topics.linearizability.simulation_timeline import PUZZLES, opener
 
+pytestmark = [pytest.mark.slow, pytest.mark.portable]
+
 REGISTER = PACKAGE / "figures/timeline/scripts/register.js"
 each_puzzle = pytest.mark.parametrize("puzzle", PUZZLES, ids=lambda each: each.id)
 

@@ -125,6 +125,7 @@ def stays_linearizable(kind=Replica, read=read_with_write_back, write=write):
     assert max(ended) > 12  # operations do come to their ends
 
 
+@pytest.mark.weekly
 def test_reads_that_write_back_are_linearizable_whatever_fails():
     stays_linearizable()
 
@@ -156,6 +157,7 @@ async def writes_to_one(replicas, new):
     await write(replicas, new, w=1)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "broken",
     [

@@ -18,6 +18,8 @@ from locks_and_quorums.topics.quorums.protocol_states import (
     steps,
 )
 
+pytestmark = pytest.mark.slow
+
 
 def random_history(rng, programs):
     """Run until the end or the first stale read; return the state and the history."""

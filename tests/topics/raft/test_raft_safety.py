@@ -13,6 +13,8 @@ from locks_and_quorums.topics.raft import protocol as raft
 from locks_and_quorums.topics.raft.protocol import ClientRequest, Packet
 from locks_and_quorums.topics.raft.protocol_cluster import Cluster
 
+pytestmark = pytest.mark.weekly
+
 WEIGHTS = {
     "deliver": 20,
     "round trip": 25,

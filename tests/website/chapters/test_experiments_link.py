@@ -10,6 +10,8 @@ from chapter_models import CHAPTERS
 from locks_and_quorums.edition.course import Course
 from locks_and_quorums.edition.notebooks import build_notebook
 
+pytestmark = pytest.mark.slow
+
 PUBLISHED = [name for name in CHAPTERS if name != "template-chapter"]
 LINK = "[Your own experiments](own-experiments.ipynb)"
 
@@ -32,7 +34,6 @@ def test_on_the_site(site):
         assert last.a["href"] == "own-experiments.html", name
 
 
-@pytest.mark.slow
 def test_in_jupyter():
     course = Course(ROOT)
     for name in PUBLISHED:

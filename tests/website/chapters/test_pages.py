@@ -17,6 +17,8 @@ from locks_and_quorums.website.chapters.folds import fold_further
 from locks_and_quorums.website.chapters.pages import parse_notebook
 from locks_and_quorums.website.chapters.tables import mend_tables, mended
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture(scope="module")
 def html(tmp_path_factory):

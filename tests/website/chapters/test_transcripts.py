@@ -34,6 +34,7 @@ def test_the_parts_are_marked_and_the_text_stays_the_same(pieces):
     assert found == [([f"tr-{kind}"], piece) for kind, piece in pieces if kind]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["lab-a-cluster-cut-in-two", "split-brain"])
 def test_a_lab_and_a_chapter_that_quotes_it_are_marked(site, name):
     html = (site / f"book/{name}.html").read_text("utf-8")

@@ -7,12 +7,15 @@ from building import pages_of_the_book
 
 from locks_and_quorums.website.lightpage.accessible import TABLE_PART, with_scopes
 
+pytestmark = pytest.mark.slow
+
 PANDAS = """<table class="dataframe"><thead>
 <tr><th></th><th colspan="2" halign="left">orders</th></tr>
 <tr><th>buyers</th><th>wrong</th><th colspan="1">all</th></tr>
 </thead><tbody><tr><th>2</th><td>4</td><td>6</td></tr></tbody></table>"""
 
 
+@pytest.mark.portable
 def test_heads_of_a_table_have_a_scope():
     html = TABLE_PART.sub(with_scopes, PANDAS)
 
@@ -24,6 +27,7 @@ def test_heads_of_a_table_have_a_scope():
     assert "<td></td>" in html
 
 
+@pytest.mark.portable
 def test_a_scope_that_is_there_stays():
     html = '<tbody><tr><th scope="col">a</th></tr></tbody>'
 

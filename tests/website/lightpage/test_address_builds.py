@@ -14,6 +14,8 @@ from small_book import write_book
 
 from locks_and_quorums.edition import write_edition
 
+pytestmark = pytest.mark.weekly
+
 ORIGIN = "https://bob:SECRET@github.com/bob/fork.git"
 
 

@@ -8,6 +8,8 @@ from sphinx.util.tags import Tags
 from locks_and_quorums.website.lightpage.addresses import binder_link, fill_in
 from locks_and_quorums.website.lightpage.repository import JUPYTER_BOOK, find_repository
 
+pytestmark = [pytest.mark.slow, pytest.mark.portable]
+
 
 @pytest.fixture
 def app(tmp_path):

@@ -5,6 +5,8 @@ import pytest
 from locks_and_quorums.website.lightpage import bundles
 from locks_and_quorums.website.lightpage.purge import Used
 
+pytestmark = [pytest.mark.slow, pytest.mark.portable]
+
 STYLE = "p{color: red}\n.note{color: blue}\n#here{color: green}\n"
 
 

@@ -5,6 +5,8 @@ import yaml
 from building import ROOT, build
 from small_book import write_book
 
+pytestmark = pytest.mark.slow
+
 # Sphinx discards a worker's error only while it is still handing out pages, so whether
 # a parallel build fails is a matter of timing. The message says who wrote the page.
 BREAKS_A_PAGE = """
@@ -23,7 +25,6 @@ def setup(app):
 """
 
 
-@pytest.mark.slow
 def test_a_page_that_fails_to_write_fails_the_build(tmp_path):
     write_book(tmp_path)
     with (tmp_path / "_toc.yml").open("a") as toc:

@@ -1,5 +1,6 @@
 from types import SimpleNamespace
 
+import pytest
 from docutils import nodes
 from docutils.core import publish_doctree
 from hypothesis import given
@@ -11,6 +12,8 @@ from locks_and_quorums.website.lightpage.heads import (
     described,
     shortened,
 )
+
+pytestmark = [pytest.mark.slow, pytest.mark.portable]
 
 
 def page(text):

@@ -2,9 +2,12 @@ from io import BytesIO
 from pathlib import Path
 
 import pydata_sphinx_theme
+import pytest
 from fontTools.ttLib import TTFont
 
 from locks_and_quorums.website.lightpage.icons import icons_in, subset
+
+pytestmark = [pytest.mark.slow, pytest.mark.portable]
 
 FONT = (
     Path(pydata_sphinx_theme.__file__).parent

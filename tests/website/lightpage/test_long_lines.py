@@ -3,12 +3,15 @@
 import re
 from html import unescape
 
+import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 from sphinx.highlighting import PygmentsBridge
 
 from locks_and_quorums.website.lightpage.long_lines import FITS, wrap_long_lines
 from locks_and_quorums.website.lightpage.slim import slim
+
+pytestmark = [pytest.mark.slow, pytest.mark.portable]
 
 SOURCE = st.text(alphabet='ab"#\n <&', max_size=300)
 WRAPPED = re.compile(r'<span class="l(\d+)">')

@@ -6,6 +6,8 @@ from locks_and_quorums.website.lightpage.purge import (
     without_idle_properties,
 )
 
+pytestmark = [pytest.mark.slow, pytest.mark.portable]
+
 
 def used_in(html):
     used = Used()

@@ -4,10 +4,13 @@ import json
 from fnmatch import fnmatch
 from urllib.parse import quote, unquote
 
+import pytest
 import yaml
 from building import listed_pages, pages_of_the_book
 
 from locks_and_quorums.website.lightpage.searching import weight_of
+
+pytestmark = pytest.mark.slow
 
 
 def known(site):
@@ -34,6 +37,7 @@ def test_each_section_is_reached_by_an_anchor_of_its_page(site):
             assert f'id="{anchor}"' in html, (address, anchor)
 
 
+@pytest.mark.portable
 def test_each_weight_is_for_a_page_that_there_is(root):
     config = yaml.safe_load((root / "_config.yml").read_text("utf-8"))
     weights = config["sphinx"]["config"]["lightpage_search_weights"]
@@ -43,6 +47,7 @@ def test_each_weight_is_for_a_page_that_there_is(root):
         assert any(fnmatch(name, pattern) for name in pages_of_the_book()), pattern
 
 
+@pytest.mark.portable
 def test_the_first_pattern_that_fits_counts():
     assert weight_of("book/lab-a", {"book/lab-*": 0.5, "book/*": 0.1}) == 0.5
     assert weight_of("book/a", {"book/lab-*": 0.5}) == 1

@@ -4,6 +4,8 @@ import pytest
 
 from locks_and_quorums.website.lightpage.sections import sections_of
 
+pytestmark = [pytest.mark.slow, pytest.mark.portable]
+
 PAGE = '<section id="page"><h1>Leases</h1>{}</section>'
 
 

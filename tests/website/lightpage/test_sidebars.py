@@ -2,9 +2,12 @@
 
 from types import SimpleNamespace
 
+import pytest
 from docutils import nodes
 
 from locks_and_quorums.website.lightpage.sidebars import rewrite_pages
+
+pytestmark = [pytest.mark.slow, pytest.mark.portable]
 
 
 def environment(titles, toctree_includes):

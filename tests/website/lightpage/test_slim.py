@@ -8,6 +8,8 @@ from hypothesis import strategies as st
 
 from locks_and_quorums.website.lightpage.slim import CLASS_OF, COLOURED, slim
 
+pytestmark = pytest.mark.slow
+
 
 def code(*spans, language="python"):
     """Return highlighted code of (class, text) pairs; no class is plain text."""
@@ -20,12 +22,14 @@ def code(*spans, language="python"):
     )
 
 
+@pytest.mark.portable
 def test_code_keeps_the_colours_of_keywords_strings_comments_and_new_names():
     full = code(("kn", "import"), ("", " "), ("nn", "os"), ("c1", "# 1"), ("mi", "1"))
 
     assert slim(full) == code(("k", "import"), ("", " os"), ("c", "# 1"), ("", "1"))
 
 
+@pytest.mark.portable
 def test_neighbouring_strings_become_one_and_nothing_else_joins_them():
     full = code(
         ("k", "yield"), ("", " "), ("s2", '"a'), ("", "\n"), ("se", "b"), ("s1", "c")
@@ -37,12 +41,14 @@ def test_neighbouring_strings_become_one_and_nothing_else_joins_them():
     assert slim(code(("s2", "a"), ("", "\n  "), ("s2", "b"))) == code(("s", "a\n  b"))
 
 
+@pytest.mark.portable
 def test_an_emphasised_line_keeps_its_ground():
     full = code(("", '<span class="hll"><span class="n">x</span>\n</span>'))
 
     assert slim(full) == code(("", '<span class="hll">x\n</span>'))
 
 
+@pytest.mark.portable
 @pytest.mark.parametrize(
     "page",
     [
@@ -63,6 +69,7 @@ def test_everything_else_stays_as_it_is(page):
     assert slim(page) == page
 
 
+@pytest.mark.portable
 @given(st.lists(st.sampled_from([*CLASS_OF, "hll", "gd"])))
 def test_a_slim_page_stays_as_it_is(names):
     once = slim(code(*[(name, "a") for name in names]))

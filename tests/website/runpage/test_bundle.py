@@ -13,7 +13,7 @@ from building import NEEDS_RUNNER, ROOT
 
 from locks_and_quorums.website.runpage import bundle
 
-pytestmark = NEEDS_RUNNER
+pytestmark = [pytest.mark.slow, NEEDS_RUNNER]
 
 RUN = ROOT / "locks_and_quorums" / "website" / "runpage"
 
@@ -75,6 +75,7 @@ def test_the_files_are_named_by_what_they_are_made_of(site, monkeypatch, tmp_pat
     assert folder.name != bundle.name_of_build()
 
 
+@pytest.mark.portable
 def test_the_name_covers_the_scripts_that_are_imported_from_elsewhere():
     imported = {
         (bundle.SCRIPTS / path).resolve()
@@ -90,6 +91,7 @@ def test_nothing_of_this_machine_is_in_the_files(loaded):
         assert str(ROOT).encode() not in content, name
 
 
+@pytest.mark.portable
 def test_every_package_is_pinned_with_its_integrity():
     folder = ROOT / "tools" / "runpage"
     wanted = json.loads((folder / "package.json").read_text())["dependencies"]
@@ -100,6 +102,7 @@ def test_every_package_is_pinned_with_its_integrity():
     assert all("integrity" in each for path, each in packages.items() if path)
 
 
+@pytest.mark.portable
 def test_a_script_with_a_fault_is_named(monkeypatch, tmp_path):
     (tmp_path / "runner.js").write_text("const = 1")
     monkeypatch.setattr(bundle, "SCRIPTS", tmp_path)

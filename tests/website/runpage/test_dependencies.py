@@ -6,6 +6,8 @@ from live_ports import run_script
 
 from locks_and_quorums.website.runpage.dependencies import dependencies
 
+pytestmark = [pytest.mark.slow, pytest.mark.portable]
+
 SCRIPT = ROOT / "locks_and_quorums/website/runpage/scripts/dependencies.js"
 
 

@@ -12,6 +12,8 @@ from locks_and_quorums.website.runpage.models import (
     released_fingerprints,
 )
 
+pytestmark = [pytest.mark.slow, pytest.mark.portable]
+
 OLD = {"page": "p", "book": "0", "mine": "old", "older": []}
 NEW = OLD | {"mine": "new", "model": "abc"}
 
@@ -32,7 +34,6 @@ def test_only_a_model_that_is_as_released_has_the_releases_version():
         assert len({UNVERSIONED, *map(model_version, changed)}) == len(changed) + 1
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("winner", "loser"), [(OLD, NEW), (NEW, OLD)])
 def test_an_import_keeps_each_edit_with_its_own_version(winner, loser):
     driver = 'console.log(JSON.stringify(mergeRecords("code", ...input)));'

@@ -2,7 +2,11 @@
 
 from zipfile import ZipFile
 
+import pytest
+
 from locks_and_quorums.website.runpage.archive import NAME, pack
+
+pytestmark = [pytest.mark.slow, pytest.mark.portable]
 
 
 def test_hidden_files_are_left_out(tmp_path):

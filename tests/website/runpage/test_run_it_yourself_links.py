@@ -9,7 +9,7 @@ from building import NEEDS_RUNNER, ROOT, pages_of_the_book
 
 from locks_and_quorums.website.chapters.parts import parts_of
 
-pytestmark = NEEDS_RUNNER
+pytestmark = [pytest.mark.slow, NEEDS_RUNNER]
 
 CHANGE = re.compile(r"^\d\. .*<!-- shows: ", re.MULTILINE)
 QUOTES = re.compile(r"`([^`]+)` to `[^`]+`|Swap the lines `([^`]+)` and `([^`]+)`")
