@@ -68,7 +68,7 @@ def test_the_readme_and_the_docs_name_the_listed_versions():
     }
 
 
-@pytest.mark.slow
+@pytest.mark.weekly
 @pytest.mark.parametrize("minor", [MINORS[-1], MINORS[-1] + 1])
 @pytest.mark.parametrize("command", [["lab", "--write-only"], ["grade"]], ids=str)
 def test_a_command_names_an_untested_python_and_goes_on(

@@ -105,6 +105,7 @@ def test_a_release_wheel_refuses_a_site_with_the_books(tmp_path):
     assert not any(tmp_path.glob("*.whl"))
 
 
+@pytest.mark.weekly
 def test_a_terminated_build_cleans_up(from_git):
     with from_git.start("serve", "--port=0") as server:
         read_until(server, r"\[2/2\]")
@@ -172,6 +173,7 @@ def test_installing_the_course_runs_nothing_when_python_starts(from_wheel):
     assert "locks_and_quorums" not in from_wheel.run("python", "-c", program).stdout
 
 
+@pytest.mark.weekly
 def test_an_editable_installation_uses_the_checkout(tmp_path):
     editable = Installation(tmp_path, f"--editable={ROOT}")
     program = "import locks_and_quorums as course; print(course.__file__, end='')"
@@ -200,6 +202,7 @@ def test_lab_keeps_a_changed_notebook(from_git, tmp_path):
     assert json.loads(path.read_bytes()) == notebook
 
 
+@pytest.mark.weekly
 def test_a_command_says_when_the_checkout_has_another_course(from_git, tmp_path):
     checkout = copy_project(tmp_path / "checkout")
     command = [
@@ -221,6 +224,7 @@ def test_a_command_says_when_the_checkout_has_another_course(from_git, tmp_path)
         assert "`pip install .` or `pipx install --force .`" in done.stderr
 
 
+@pytest.mark.weekly
 def test_lab_rejects_a_file_as_its_folder(from_git, tmp_path):
     notes = tmp_path / "notes"
     notes.write_text("mine")

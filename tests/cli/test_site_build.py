@@ -33,7 +33,7 @@ def test_a_step_that_is_interrupted_as_it_starts_is_stopped(tmp_path, monkeypatc
     assert process.wait(timeout=5) == -signal.SIGKILL
 
 
-@pytest.mark.slow
+@pytest.mark.weekly
 @pytest.mark.parametrize("root", ["index", "missing"])
 def test_a_checkout_shows_progress_warnings_and_why_it_failed(tmp_path, root):
     (tmp_path / "_toc.yml").write_text(f"root: {root}")

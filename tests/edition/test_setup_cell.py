@@ -62,6 +62,7 @@ def test_it_is_enough_for_exercises_and_questions(chapter):
         assert f"data-{hook}" in html
 
 
+@pytest.mark.weekly
 def test_it_does_not_import_nbformat(chapter):
     """With jsonschema 4.25, that alone takes longer than all the rest."""
     run(chapter, "import sys; assert not {'nbformat', 'jsonschema'} & {*sys.modules}")
@@ -85,6 +86,7 @@ def test_an_outdated_chapter_says_so_and_its_steps_keep_the_readers_work(chapter
     assert outdated_notice(chapter.parent, CHAPTER) == ""
 
 
+@pytest.mark.weekly
 def test_a_lab_is_recognized_by_its_session(tmp_path):
     lab = tmp_path / "lab-selling-the-last-item.ipynb"
     write_edition(ROOT, tmp_path, only=[lab.name])
@@ -94,6 +96,7 @@ def test_a_lab_is_recognized_by_its_session(tmp_path):
     assert f"<code>{lab.name}</code>" in run(lab, session=str(lab))[0]
 
 
+@pytest.mark.weekly
 def test_only_a_notebook_that_missed_an_update_has_a_notice(chapter):
     folder = chapter.parent
     old, page = next(iter(Course(ROOT).former_notebooks.items()))

@@ -40,6 +40,7 @@ async def save(db, doc, original, draft):
 }
 
 
+@pytest.mark.weekly
 @pytest.mark.parametrize("name", RETRIES)
 def test_jitter_after_a_conflict_is_to_be_left_out(name):
     statements = open_task(name).solution.partition("async def")[0]
@@ -70,6 +71,7 @@ def test_a_random_payment_key_is_a_double_charge(name, key, generator):
     assert RANDOM_KEY in judged.text
 
 
+@pytest.mark.weekly
 @pytest.mark.parametrize(
     "helper",
     [

@@ -48,6 +48,7 @@ BAD = [
 ]
 
 
+@pytest.mark.weekly
 @pytest.mark.parametrize(("source", "said"), BAD)
 def test_one_sentence_says_what_is_wrong_and_where(source, said, capsys):
     judged = judge("find-the-rule", source)

@@ -149,7 +149,7 @@ def places(shell, exercises, tmp_path, monkeypatch):
 @pytest.mark.slow
 @pytest.mark.parametrize(("place", "template", "expected"), list(cases()))
 @pytest.mark.parametrize(
-    "name", ["repair-a-claim", pytest.param("mend-the-fence", marks=pytest.mark.weekly)]
+    "name", ["mend-the-fence", pytest.param("repair-a-claim", marks=pytest.mark.weekly)]
 )
 def test_an_edit_is_graded_or_told_why_not(places, name, place, template, expected):
     task = open_task(name)

@@ -1,8 +1,4 @@
-"""Every exercise gives each of its known solutions the expected verdict.
-
-The quick tier grades only the published solution and the starter, of the current
-exercises whose searches are short.
-"""
+"""Every exercise gives each of its known solutions the expected verdict."""
 
 import json
 
@@ -20,26 +16,6 @@ from locks_and_quorums.publishing.listing import course_notebooks
 pytestmark = pytest.mark.slow
 
 NAMES = list(task_names())
-COSTLY = {
-    "accept-one-ride",
-    "bid-and-close",
-    "buy-with-credit",
-    "claim-a-run",
-    "fan-out-and-delete",
-    "finish-the-breaker",
-    "finish-the-read",
-    "move-money-once",
-    "pay-several-accounts",
-    "save-with-a-merge",
-    "sell-a-gift-card-once",
-    "sell-a-seat",
-    "sell-by-bank-transfer",
-    "send-once-in-order",
-    "top-up-by-webhook",
-}
-QUICK_IF_CHEAP = [
-    pytest.param(name, marks=[pytest.mark.slow] * (name in COSTLY)) for name in NAMES
-]
 
 
 def cells_with_tasks():
@@ -55,7 +31,7 @@ def cells_with_tasks():
 
 
 @pytest.mark.portable
-@pytest.mark.parametrize("name", QUICK_IF_CHEAP)
+@pytest.mark.parametrize("name", NAMES)
 def test_the_solution_passes_and_the_starter_fails(name):
     task = open_task(name)
     right, wrong = judged(name, task.solution), judged(name, task.starter)
@@ -68,6 +44,23 @@ def test_the_solution_passes_and_the_starter_fails(name):
 
 
 @pytest.mark.parametrize("name", NAMES)
+def test_every_known_wrong_solution_fails_for_its_reason(name, monkeypatch):
+    monkeypatch.setattr(lint, "judge", judged)
+    wrong = [case for case in lint.cases_of(name) if not case.passes]
+
+    assert len(wrong) >= lint.FEWEST
+    assert list(lint._misjudged(name, wrong)) == []
+
+
+@pytest.mark.parametrize("name", NAMES)
+def test_lint_finds_nothing_missing(name, monkeypatch):
+    monkeypatch.setattr(lint, "_misjudged", lambda name, cases: [])
+
+    assert lint.problems_of(name) == []
+
+
+@pytest.mark.weekly
+@pytest.mark.parametrize("name", NAMES)
 def test_every_known_solution_gets_its_verdict(name, monkeypatch):
     monkeypatch.setattr(lint, "judge", judged)
 
@@ -75,6 +68,7 @@ def test_every_known_solution_gets_its_verdict(name, monkeypatch):
         pytest.fail("\n".join(problems), pytrace=False)
 
 
+@pytest.mark.weekly
 @pytest.mark.parametrize("name", NAMES)
 def test_what_was_tried_is_said_in_a_readers_words(name):
     for source in (case.code for case in lint.cases_of(name) if case.passes):
@@ -88,7 +82,7 @@ def test_what_was_tried_is_said_in_a_readers_words(name):
 
 
 @pytest.mark.portable
-@pytest.mark.parametrize("name", QUICK_IF_CHEAP)
+@pytest.mark.parametrize("name", NAMES)
 def test_a_broken_starter_is_drawn_to_be_played(name):
     task = open_task(name)
 

@@ -144,7 +144,7 @@ def nbval(file):
     return subprocess.run(command, cwd=file.parent, capture_output=True, text=True)
 
 
-@pytest.mark.slow
+@pytest.mark.weekly
 def test_a_stored_question_passes_nbval_until_the_question_changes(
     tmp_path, monkeypatch
 ):

@@ -237,6 +237,7 @@ def test_a_client_that_resets_its_connection_is_not_logged(echo, caplog, monkeyp
     assert [record.message for record in caplog.records] == []
 
 
+@pytest.mark.weekly
 def test_who_knocks_while_a_link_is_closed_leaves_nothing_behind(echo, caplog):
     """As a subscriber does that connects anew at once, whenever it is cut off."""
     links = [LinkProxy(echo)]

@@ -184,6 +184,7 @@ def test_two_makes_rebuild_once_after_python_was_removed(set_up):
     assert list(set_up.checkout.glob(".venv*")) == [set_up.venv]
 
 
+@pytest.mark.weekly
 def test_make_repairs_what_uv_leaves_out_or_removes(set_up):
     """The fixture's `.venv` has no pip, which is also the one package that it needs."""
     (set_up.venv / "book.stamp").unlink()

@@ -9,7 +9,7 @@ import sys
 import pytest
 from building import ROOT
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.weekly
 
 FOLDERS = sorted(path.parent.name for path in ROOT.glob("tools/*/package-lock.json"))
 # Like npm, it makes the folders before it has anything to put in them.

@@ -58,6 +58,7 @@ def install(tmp_path):
     return run
 
 
+@pytest.mark.weekly
 @pytest.mark.parametrize(
     "setting",
     [
@@ -72,12 +73,14 @@ def test_pip_installs_into_the_environment_from_the_users_index(install, setting
     assert install(pip=setting) == [".venv"]
 
 
+@pytest.mark.weekly
 @pytest.mark.skipif(not Path(sys.prefix, "bin/uv").exists(), reason="there is no uv")
 @pytest.mark.parametrize("setting", ["", "target = 'other'", "prefix = 'other'"])
 def test_so_does_uv(install, setting):
     assert install(uv=setting) == [".venv"]
 
 
+@pytest.mark.weekly
 @pytest.mark.skipif(not shutil.which("npm"), reason="there is no npm")
 @pytest.mark.parametrize("setting", ["global=true", "location=global", "omit=optional"])
 def test_npm_installs_everything_into_the_folder(tmp_path, setting):

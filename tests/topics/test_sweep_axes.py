@@ -8,7 +8,7 @@ from ipywidgets import Dropdown
 
 from locks_and_quorums.figures.charts import VectorChart
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.weekly
 
 # A chapter with an experiment checks its axes beside its numbers.
 SECTIONS = {name: Section(name) for name in CHAPTERS}

@@ -57,6 +57,7 @@ def values_to_try(control):
     return control.min, control.min + nudge, control.max - nudge, control.max
 
 
+@pytest.mark.weekly
 @pytest.mark.parametrize("chapter", WITH_CONTROLS)
 def test_a_value_that_a_control_accepts_gives_its_own_result(chapter):
     for source, explorer in explorers_of(chapter):

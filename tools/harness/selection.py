@@ -89,13 +89,17 @@ def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool 
     if is_top and collection_path.name not in config.getini("testpaths"):
         return True
     patterns = NOT_TESTS + config.stash.get(LEFT_OUT, ())
-    if config.option.markexpr == "not slow" and _is_marked_slow(collection_path):
+    if collection_path.suffix == ".py" and not _may_have_tests(collection_path, config):
         return True
     return _matches(collection_path, config, *patterns) or None  # False would overrule
 
 
-def _is_marked_slow(path: Path) -> bool:
-    return path.match("test_*.py") and bool(MARKED_SLOW.search(path.read_bytes()))
+def _may_have_tests(path: Path, config: pytest.Config) -> bool:
+    """Tell from a module's text, because importing it is most of collecting."""
+    text = path.read_bytes()
+    if not path.match("test_*.py"):
+        return b">>>" in text
+    return config.option.markexpr != "not slow" or not MARKED_SLOW.search(text)
 
 
 def pytest_itemcollected(item: pytest.Item) -> None:

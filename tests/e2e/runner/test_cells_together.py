@@ -131,6 +131,7 @@ def test_only_outputs_that_depend_on_an_edit_are_labeled(visit):
     expect(notebook.cell(SEARCH)).to_contain_text(LABEL)
 
 
+@pytest.mark.weekly
 @pytest.mark.parametrize(("width", "height"), [(360, 640), (800, 600), (1280, 650)])
 def test_a_links_offer_is_in_view(visit, server, width, height):
     sender = visit(f"{server}/book/distributed-locks.html")

@@ -53,6 +53,7 @@ def test_a_design_fails_with_a_diagram_and_passes_once_repaired(open_context, se
     expect(verdict).to_have_attribute("data-passed", "true", timeout=START)
 
 
+@pytest.mark.weekly
 def test_the_template_gives_its_stored_verdict(open_context, server):
     page = open_context().new_page()
     page.goto(f"{server}/book/design-your-own.html")
@@ -106,6 +107,7 @@ def test_a_folded_exercise_opens_from_its_link_and_keeps_its_code(open_context, 
     expect(cell.locator(".run-own pre")).to_contain_text("zadd")
 
 
+@pytest.mark.weekly
 def test_a_verdict_counts_its_scenarios_for_the_eye_only(open_context, server):
     page = open_context().new_page()
     page.goto(f"{server}/book/atomic-updates.html")

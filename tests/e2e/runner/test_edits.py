@@ -339,6 +339,7 @@ def first_run(page, address):
     return cell
 
 
+@pytest.mark.weekly
 def test_a_slow_network_is_told_of(page, samples):
     held = []
     page.route("**/python_stdlib.zip.bin", lambda route: held.append(route))
@@ -356,6 +357,7 @@ def test_a_slow_network_is_told_of(page, samples):
     assert all(words.endswith("%") for words in started[:-1])
 
 
+@pytest.mark.weekly
 def test_a_later_visit_starts_from_what_the_browser_has_kept(open_context, samples):
     context = open_context()
     context.add_init_script(HEAR)
@@ -367,6 +369,7 @@ def test_a_later_visit_starts_from_what_the_browser_has_kept(open_context, sampl
         wait_for_promised(page, KEPT)
 
 
+@pytest.mark.weekly
 def test_a_damaged_snapshot_costs_no_second_press(open_context, samples):
     context = open_context()
     context.add_init_script(HEAR)
@@ -380,6 +383,7 @@ def test_a_damaged_snapshot_costs_no_second_press(open_context, samples):
     assert page.evaluate("started") == [len("nonsense"), 0]
 
 
+@pytest.mark.weekly
 def test_once_started_it_starts_again_without_a_network(open_context, sample_site):
     context = open_context()
     page = context.new_page()
@@ -444,6 +448,7 @@ def test_missing_files_are_told_in_one_line(page, samples):
     page.context.complaints.clear()  # the browser's own word on the file
 
 
+@pytest.mark.weekly
 def test_a_covered_cell_shows_its_result_once_the_reader_runs_it(page, samples):
     page.goto(f"{samples}/{PAGE}")
     page.locator(".ch-further").evaluate_all("all => all.forEach(e => e.open = true)")
@@ -467,6 +472,7 @@ FOCUS_IS = """(editor) => editor === document.activeElement ? "in"
 KEYS = "Tab indents. Escape, then Tab, leaves the editor. Ctrl+Enter runs the cell."
 
 
+@pytest.mark.weekly
 def test_an_editor_with_the_focus_says_how_to_leave_it(page, samples):
     page.goto(f"{samples}/{PAGE}")
     cell = cell_of(page, COUNT)
@@ -603,6 +609,7 @@ def test_code_that_is_too_long_for_a_link_is_told(page, samples):
     says(cell, "This code is too long for a link.")
 
 
+@pytest.mark.weekly
 def test_what_the_book_has_is_as_large_as_the_output(worked_on):
     size = "e => [e, e.parentElement].map((each) => getComputedStyle(each).fontSize)"
     one, other = cell_of(worked_on, COUNT).locator(".run-text small").evaluate(size)
@@ -627,6 +634,7 @@ def assert_large(cell, *targets):
         assert cell.locator(target).bounding_box()["height"] >= 44, target
 
 
+@pytest.mark.weekly
 def test_on_a_phone_the_editor_wraps_and_numbers_its_lines(open_page, samples):
     page = open_page(**ON_A_PHONE)
     page.goto(f"{samples}/{PAGE}")
@@ -659,6 +667,7 @@ def test_on_a_phone_the_editor_wraps_and_numbers_its_lines(open_page, samples):
     assert one == two, "a line of code is not wrapped in a traceback"
 
 
+@pytest.mark.weekly
 def test_hints_stay_when_a_later_attempt_is_stopped(page, samples):
     page.goto(f"{samples}/{PAGE}")
     cell = cell_of(page, TASK)
@@ -716,6 +725,7 @@ def test_on_a_phone_all_of_it_fits(worked_on):
     assert min(sizes) >= 24
 
 
+@pytest.mark.weekly
 @pytest.mark.usefixtures("context")
 def test_below_a_path_it_runs(page, sample_site, tmp_path):
     (tmp_path / "mybook").symlink_to(sample_site)
@@ -723,6 +733,7 @@ def test_below_a_path_it_runs(page, sample_site, tmp_path):
         first_run(page, f"{address}/mybook")
 
 
+@pytest.mark.weekly
 @pytest.mark.usefixtures("context")
 def test_the_archive_runs_with_pythons_own_server(page, site, tmp_path):
     with ZipFile(site / "locks-and-quorums.zip") as archive:

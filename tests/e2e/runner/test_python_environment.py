@@ -64,6 +64,7 @@ PRINTS_42 = {
 }
 
 
+@pytest.mark.weekly
 @pytest.mark.parametrize("name", PRINTS_42)
 def test_ordinary_python_runs_twice(chapter, name):
     assert [run(chapter, PRINTS_42[name]) for _ in range(2)] == ["42", "42"]
@@ -97,6 +98,7 @@ def test_random_differs_between_visits_that_share_a_snapshot(chapter):
     assert len(numbers) == 3
 
 
+@pytest.mark.weekly
 @pytest.mark.parametrize(
     "gone",
     [

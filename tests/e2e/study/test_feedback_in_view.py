@@ -7,7 +7,7 @@ from playwright.sync_api import expect
 
 from ..pressing import SCREENS, button, expect_in_view, press_at
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.weekly
 
 RIGHT, WRONG = "[data-right]", ":not([data-right])"
 SEED = "localStorage['locks-and-quorums:seed'] = '3'"  # of the options' order
@@ -69,7 +69,6 @@ def test_a_phone_shows_the_choice_and_why(open_context, open_questions, which, v
         expect(form.locator(".sc-note:visible")).to_have_count(1)
 
 
-@pytest.mark.weekly
 def test_each_try_shows_its_feedback(device, press, open_questions):
     for form in open_questions(device):
         press(button(form, "Check"))
@@ -79,7 +78,6 @@ def test_each_try_shows_its_feedback(device, press, open_questions):
             expect_feedback(form, which, verdict)
 
 
-@pytest.mark.weekly
 def test_a_hint_the_answer_and_the_other_reasons_appear(device, press, open_questions):
     forms = open_questions(device)
     hints = forms[0].page.locator(".sc-deck .sc-hint:visible").all()
@@ -96,7 +94,6 @@ def test_a_hint_the_answer_and_the_other_reasons_appear(device, press, open_ques
         expect(notes).to_have_count(form.locator(".sc-row").count() - 1)
 
 
-@pytest.mark.weekly
 def test_a_partly_right_answer_never_reads_correct(device, press, open_questions):
     for form in open_questions(device, "multiple"):
         answer(press, form, RIGHT)
@@ -105,7 +102,6 @@ def test_a_partly_right_answer_never_reads_correct(device, press, open_questions
         assert "Correct." not in form.inner_text()
 
 
-@pytest.mark.weekly
 def test_selecting_every_option_shows_a_mistake(device, press, server):
     page = device.new_page()
     page.add_init_script(SEED)
@@ -120,7 +116,6 @@ def test_selecting_every_option_shows_a_mistake(device, press, server):
     expect_in_view(row, row.locator("+ .sc-note"))
 
 
-@pytest.mark.weekly
 def test_the_card_stays_put_and_turns_to_a_stem(device, press, open_questions):
     card = open_questions(device)[0].page.locator(".sc-deck")
     press(button(card, "Show one at a time"))
@@ -134,7 +129,6 @@ def test_the_card_stays_put_and_turns_to_a_stem(device, press, open_questions):
     expect_in_view(card.locator(".sc-name:visible"))
 
 
-@pytest.mark.weekly
 def test_a_second_click_reaches_nothing(device, press, open_questions):
     form = open_questions(device)[0]
     option(form, WRONG).locator("input").check()
@@ -145,7 +139,6 @@ def test_a_second_click_reaches_nothing(device, press, open_questions):
     assert form.page.evaluate("clicks") == [1, 1, 1]
 
 
-@pytest.mark.weekly
 def test_print_keeps_every_reason(context, open_questions):
     form = open_questions(context)[0]
     answer(partial(press_at, "middle"), form, RIGHT)

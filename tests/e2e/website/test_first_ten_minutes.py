@@ -20,7 +20,7 @@ from locks_and_quorums.servers import wait_until
 
 from ..jupyterlab import QUORUMS, Reader, answer, expect
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.weekly
 
 ADDRESS = r"http://127\.0\.0\.1:\d+"
 TASK = open_task("finish-the-read")

@@ -53,6 +53,7 @@ def begin(client):
     return client
 
 
+@pytest.mark.weekly
 @pytest.mark.parametrize("mode", ["transaction", "session"])
 @pytest.mark.parametrize("login", ["auth_file", "auth_query"])
 def test_a_capped_tenant_waits_while_the_others_carry_on(server, start, login, mode):

@@ -56,6 +56,7 @@ async def connections(db, *schemas):
         yield opened
 
 
+@pytest.mark.weekly
 @pytest.mark.parametrize("name", [AUCTION, RIDES])
 def test_the_solution_behaves_as_modeled_in_every_scenario(name, real):
     for design in scenarios(name):

@@ -57,6 +57,7 @@ def test_the_solution_survives_what_breaks_the_starter(name, real):
         assert holds(repaired_world), text
 
 
+@pytest.mark.weekly
 @pytest.mark.parametrize("name", PROBLEMS)
 def test_the_solution_behaves_as_modeled_in_every_scenario(name, real):
     for design in scenarios(name, open_task(name).solution):

@@ -32,6 +32,7 @@ def test_a_released_number_keeps_its_failure():
     assert sorted(NUMBERED) == sorted(FAILURES) == sorted(GOALS)
 
 
+@pytest.mark.weekly
 def test_a_commit_that_waits_for_a_standby_does_not_hang_the_console(
     postgres_program, initdb_once, monkeypatch
 ):
@@ -154,6 +155,7 @@ def test_a_script_can_paste_the_pages_commands(
             incident.shell("true", on="db3")
 
 
+@pytest.mark.weekly
 def test_the_labs_script_runs_by_itself(
     postgres_program, redis_program, etcd_program, python
 ):

@@ -17,20 +17,10 @@ from suggestions import CHANGE, EDIT
 from locks_and_quorums.edition import write_edition
 from locks_and_quorums.publishing.listing import course_notebooks
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.weekly
 
-# One lab for each kind of server.
-ON_EVERY_PUSH = {
-    "lab-who-waits-for-a-row",
-    "lab-a-lock-in-redis",
-    "lab-a-log-and-a-lock-in-etcd",
-}
 READERS_OWN_WORK = {"lab-diagnose-an-incident", "lab-find-the-race-in-your-app"}
 NAMES = sorted(path.stem for path in course_notebooks() if path.match("lab-*"))
-LABS = [
-    pytest.param(name, marks=[pytest.mark.weekly] * (name not in ON_EVERY_PUSH))
-    for name in NAMES
-]
 CLUSTER = re.compile(r"lab\.enter_context\(\s*(PostgresCluster|RedisNodes|EtcdCluster)")
 # What to add to a line from "Connect from a terminal", and the server's response.
 PROBES = {
@@ -100,7 +90,7 @@ def folder(tmp_path_factory, postgres_18, redis_program, etcd_program):
     return write_edition(ROOT, tmp_path_factory.mktemp("edition")).start.parent
 
 
-@pytest.fixture(scope="module", params=LABS)
+@pytest.fixture(scope="module", params=NAMES)
 def lab(request, folder):
     with kernel_in(folder) as kernel:
         yield Lab(request.param, folder, kernel)

@@ -100,6 +100,7 @@ def test_a_crash_releases_session_locks(race, db, each):
     )
 
 
+@pytest.mark.weekly
 def test_a_crash_spares_a_connection_that_has_gone_to_another_caller(race, db, cache):
     pool = [psycopg.connect(race.postgres_url, autocommit=True) for _ in range(2)]
 
@@ -161,6 +162,7 @@ def test_a_caller_that_polls_for_a_lock_waits_for_its_holder(race, cache):
     assert "until it gave up" in result.message
 
 
+@pytest.mark.weekly
 def test_two_callers_that_poll_do_not_starve_the_holder(race, cache):
     callers = increment_under_a_lock(cache)
     callers["Cal"] = callers["Ann"]

@@ -150,6 +150,7 @@ def test_plain_db(race, db):
 """
 
 
+@pytest.mark.weekly
 def test_a_django_project_under_xdist(run):
     files = DJANGO | {
         "pytest.ini": "[pytest]\nDJANGO_SETTINGS_MODULE = mysite.settings",
@@ -340,6 +341,7 @@ MIXED = {
 }
 
 
+@pytest.mark.weekly
 @pytest.mark.parametrize("workers", [(), ("-pxdist.plugin", "-n1")])
 def test_a_mixed_run_is_refused_with_a_command_that_works(
     postgres_program, tmp_path, workers

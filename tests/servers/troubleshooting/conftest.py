@@ -16,8 +16,10 @@ SYSTEMS = {
     "messy-15": (MessyShop, 15),
     "messy-18": (MessyShop, 18),
 }
-# The tidy shop has that PostgreSQL version too, and messy-18 has the same mess.
-EACH_SYSTEM = ["tidy", pytest.param("messy-15", marks=pytest.mark.weekly), "messy-18"]
+EACH_SYSTEM = [
+    pytest.param(name, marks=() if name == "messy-18" else pytest.mark.weekly)
+    for name in SYSTEMS
+]
 
 
 @pytest.fixture(scope="session")

@@ -66,6 +66,7 @@ def test_shedding_load_replaces_headroom_but_backoff_does_not():
     assert column("headroom (%)", BACKOFF) == pytest.approx(before, abs=3)
 
 
+@pytest.mark.weekly
 @pytest.mark.parametrize(
     ("edits", "captions"),
     [

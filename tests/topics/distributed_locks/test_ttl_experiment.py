@@ -40,6 +40,7 @@ def test_every_row_matches_a_direct_calculation():
     assert {row.get("lost") for row in names["rows"]} == {True, False, None}
 
 
+@pytest.mark.weekly
 @pytest.mark.parametrize("seed", [0, 1, 2])
 def test_the_answer_holds_for_other_seeds(seed):
     _, names = SECTION.experiment(("runs=200", f"runs=200, seed={seed}"))
@@ -78,6 +79,7 @@ def test_a_worker_that_never_takes_over_is_not_given_a_short_wait():
     assert {row["wait s"] for row in names["rows"] if "wait s" in row} == {inf}
 
 
+@pytest.mark.weekly
 @pytest.mark.parametrize(
     "edit",
     [

@@ -157,7 +157,7 @@ async def writes_to_one(replicas, new):
     await write(replicas, new, w=1)
 
 
-@pytest.mark.slow
+@pytest.mark.weekly
 @pytest.mark.parametrize(
     "broken",
     [

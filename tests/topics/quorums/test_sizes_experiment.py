@@ -65,6 +65,7 @@ def test_the_answer_holds_for_other_seeds(names):
     assert p99["write ms"][1, 1] < p99["write ms"][2, 2]
 
 
+@pytest.mark.weekly
 def test_waiting_makes_stale_reads_rare_on_axes_that_stay(names):
     sweep = SECTION.explorer(names).experiment
     charts = {wait: sweep(wait) for wait in (0, 40)}

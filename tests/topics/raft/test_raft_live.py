@@ -43,7 +43,7 @@ def test_the_port_matches():
     assert {"lost", "violation", "blocked", "refused", "commit"} <= kinds
 
 
-@pytest.mark.slow
+@pytest.mark.weekly
 def test_with_the_rule_on_nothing_committed_is_ever_lost():
     commits = 0
     for seed in range(100):
@@ -60,6 +60,7 @@ def test_with_the_rule_on_nothing_committed_is_ever_lost():
     assert commits > 1_000
 
 
+@pytest.mark.weekly
 @pytest.mark.parametrize(
     "seeds", [[SIMULATION.seed], pytest.param(range(100), marks=pytest.mark.slow)]
 )

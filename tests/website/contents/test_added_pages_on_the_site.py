@@ -83,6 +83,7 @@ def test_the_manuals_example_adds_plain_pages(book):
     assert list(site.rglob("answers*")) == []
 
 
+@pytest.mark.weekly
 def test_a_mistake_is_reported_and_its_correction_restores_the_landing_page(book):
     (book / "_toc.yml").write_text(TOC + "      - file: book/mine\n")
     title, mine = new_markdown_cell("# Mine\n\nOn leases."), book / "book/mine.ipynb"
@@ -100,12 +101,14 @@ def test_a_mistake_is_reported_and_its_correction_restores_the_landing_page(book
     assert "mine.html" in syllabus(site)
 
 
+@pytest.mark.weekly
 def test_a_missing_file_gets_jupyter_books_own_warning(book):
     (book / "_toc.yml").write_text(TOC + "      - file: book/absent\n")
 
     assert "nonexisting document 'book/absent'" in update(book)
 
 
+@pytest.mark.weekly
 def test_a_markdown_notebook_may_have_commands_and_magics(book):
     cells = ["!ls", "x = 1\n%time x", "%%bash\necho $HOME?"]
     head = "jupytext: {text_representation: {format_name: myst}}"
