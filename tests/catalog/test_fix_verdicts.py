@@ -101,6 +101,7 @@ for (const stage of input.stages.filter(({ kind }) => kind !== "walkthrough")) {
 }"""
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", SIMULATIONS)
 def test_every_sentence_is_true_of_a_random_run(name):
     before = DOCUMENT + join(SCRIPTS / "playthrough.js")
@@ -154,6 +155,7 @@ def test_a_dead_end_never_advises_what_the_reader_has_done(name):
     }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", SAME_MOVES)
 def test_a_fix_is_credited_only_for_a_run_that_fails_without_it(name):
     broken = last_stage(name, "challenge").stage.model

@@ -90,6 +90,8 @@ def test_rounds_are_told_apart_and_spins_end(handler, ok, kind):
     assert (result.ok, result.kind) == (ok, kind)
 
 
+@pytest.mark.slow
+@pytest.mark.portable
 @pytest.mark.parametrize(
     ("handler", "ok", "kind"), [*FINITE, (counts_forever, False, "mistake")]
 )

@@ -167,6 +167,7 @@ say(imports);
 """
 
 
+@pytest.mark.slow
 def test_random_work_is_never_lost_or_moved_and_a_second_import_changes_nothing():
     (imports,) = run(RANDOM_WORK)
     assert imports > 300

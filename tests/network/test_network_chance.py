@@ -91,6 +91,8 @@ def test_an_order_of_strings_that_hold_tokens_does_not_pass():
         assert not net.explore(lambda: {"Ann": client(None)}, anybody).ok
 
 
+@pytest.mark.slow
+@pytest.mark.portable
 @pytest.mark.parametrize("explore", [net.explore, merging])
 @pytest.mark.parametrize(
     "token",

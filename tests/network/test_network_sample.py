@@ -50,6 +50,7 @@ def jitter(rng, message):
     return rng.expovariate(1)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("fit", "published"), [("SSD", 97.4), ("disk", 43.9), ("Yammer", 89.3)]
 )
@@ -356,6 +357,8 @@ def test_a_set_of_servers_has_the_same_order_in_every_run():
     assert orders == [net.run(build()).results["Ann"]] * 50
 
 
+@pytest.mark.slow
+@pytest.mark.portable
 def test_samples_in_threads_are_the_same_and_give_stdout_back():
     async def client():
         await net.sleep(random.random())
@@ -395,6 +398,8 @@ def test_an_interrupt_leaves_nothing_behind():
     assert net.run(system).results == {"Ann": 2}
 
 
+@pytest.mark.slow
+@pytest.mark.portable
 def test_an_interrupt_at_any_line_leaves_the_next_run_working():
     def interrupting(left):
         def trace(frame, event, value):

@@ -169,6 +169,8 @@ def test_a_run_that_never_stops_names_the_line_that_loops(play):
         play(with_replicas(worker, 1))
 
 
+@pytest.mark.slow
+@pytest.mark.portable
 def test_a_loop_in_a_finally_block_is_stopped_when_the_run_ends():
     async def client(replica):
         try:

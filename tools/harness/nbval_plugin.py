@@ -7,6 +7,7 @@ each lab's needs is kept. pyproject.toml loads this plugin.
 import os
 import re
 from collections.abc import Generator
+from pathlib import Path
 from tempfile import TemporaryDirectory
 
 import pytest
@@ -14,6 +15,14 @@ from nbval.plugin import NbCellError
 
 LIBRARIES = ("psycopg", "redis", "pottery", "pybreaker", "sqlalchemy")
 INSTALL = "pip install -r requirements-labs.txt -r requirements-servers.txt"
+# These save a tenth of a chapter's time. A lab keeps the reader's settings, because
+# collecting garbage can close a connection.
+QUICK_KERNEL = """
+import gc
+gc.freeze()
+gc.set_threshold(100_000, 20, 100)
+c.HistoryManager.enabled = False
+"""
 SKIPPED = pytest.StashKey[str]()
 
 
@@ -23,6 +32,11 @@ def pytest_configure(config: pytest.Config) -> None:
     settings = TemporaryDirectory(ignore_cleanup_errors=True)
     config.add_cleanup(settings.cleanup)
     os.environ["IPYTHONDIR"] = settings.name
+    if config.getoption("quick", False):
+        profile = Path(settings.name, "profile_default")
+        profile.mkdir()
+        (profile / "ipython_config.py").write_text(QUICK_KERNEL, "utf-8")
+        os.environ["OPENBLAS_NUM_THREADS"] = "1"  # its idle threads spin
     if config.getoption("dist", None) == "load":  # which -n implies
         config.option.dist = "loadfile"
     rules = config.option.nbval_sanitize_with

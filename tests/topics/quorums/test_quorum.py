@@ -13,6 +13,8 @@ from locks_and_quorums.network import Crash, Cut, now, quorum, sleep
 from locks_and_quorums.simulator import CasRegister, Operation, check_linearizable
 from locks_and_quorums.topics.quorums.protocol import read, read_with_write_back
 
+pytestmark = pytest.mark.slow
+
 MS = 1_000
 SCHEDULES = 2_000  # of each property
 NAMES = ["r1", "r2", "r3"]
