@@ -9,10 +9,11 @@ from building import ROOT
 from ebook.answers import move_answers
 from ebook.binding import bind
 from ebook.books import Book, course_books
-from ebook.chapters import Chapter, _drop_attributes
+from ebook.chapters import SCREEN_ONLY, Chapter, _drop_attributes
 from ebook.excerpts import print_excerpts
 from ebook.listings import print_listings
-from ebook.markup import element, read_article
+from ebook.markup import element, read_article, remove
+from ebook.pictures import _pictures
 from ebook.simulations import run_through
 
 from locks_and_quorums import catalog
@@ -43,6 +44,15 @@ def test_the_consistency_map_is_printed_in_a_core_chapter_and_links_lead_there(s
 
         assert len(page.select("#workbench-map ~ * [data-scene]")) == copies
         assert links == {"consistency-levels.html#workbench-map"}
+
+
+def test_every_printed_picture_of_the_core_has_alt_text(site):
+    """Or `make ebook` writes no book."""
+    for name in CORE:
+        page = read_article(file := site / "book" / f"{name}.html")
+        remove(page, SCREEN_ONLY)
+
+        assert [tag for tag, alt in _pictures(page, file) if not alt] == [], name
 
 
 def test_a_fix_is_shown_under_the_attack_that_broke_the_original():
