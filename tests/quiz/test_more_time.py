@@ -142,3 +142,7 @@ def test_a_card_names_the_day_on_which_its_topic_comes_back(seeds):
 
     assert any(card["ahead"] > 1 for card, _ in promises)
     assert [card for card, is_kept in promises if not is_kept] == []
+    # Nothing is planned beyond the interview, so no day there is certain.
+    for days in logs:
+        for n, day in enumerate(days):
+            assert all(card["ahead"] < len(days) - n for card in day["cards"])

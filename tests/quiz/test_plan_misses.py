@@ -6,6 +6,7 @@ import pytest
 from plan_readers import follow_plan, script
 
 from locks_and_quorums.edition.study import study_data
+from locks_and_quorums.quiz.study.priorities import CORE
 
 pytestmark = pytest.mark.slow
 
@@ -63,3 +64,18 @@ def test_what_wont_fit_on_the_first_day_never_displaces_what_was_promised():
     assert not done(days, "paper")
     assert {topic["page"] for topic in missed} <= done(days[:6], "section", "lesson")
     assert not [row for row in days[6]["rows"] if "id" in row]
+
+
+def test_a_problem_displaces_no_core_chapter_that_the_quiz_did_not_test():
+    ids = "A1", "A4", "A5", "A7", "A8", "B2", "B4", "C2", "C6", "D1", "D3", "D7"
+    missed = [topic for topic in quiz_topics() if topic["id"] in ids]
+    untested = set(CORE) - {topic["page"] for topic in quiz_topics()}
+    three_days = reader_of("Ann", missed) | {"first": 3, "effort": [1, 1, 1]}
+    three_days |= {"wrong": 0, "wrongAloud": 0}
+    logs = follow(*(three_days | {"minutes": each} for each in range(40, 61)))
+    with_problem = [days for days in logs if done(days, "design")]
+
+    assert "checkout-across-services" in untested
+    assert with_problem
+    for days in with_problem:
+        assert untested <= done(days, "summary", "lesson")

@@ -16,7 +16,7 @@ from plan_readers import follow_plan, script
 
 from locks_and_quorums.edition.study import study_data
 
-pytestmark = pytest.mark.weekly
+pytestmark = pytest.mark.slow
 
 READERS = int(os.environ.get("PLAN_READERS", "60"))
 READINGS = ("summary", "section", "lesson")
