@@ -4,7 +4,9 @@ from types import SimpleNamespace
 
 import nbformat
 import pytest
+from building import ROOT
 from last_release import unpack_release
+from wheel_hooks import TO_BUILD_SITE, read_requirements
 
 from locks_and_quorums.grading.task import open_task
 
@@ -27,7 +29,9 @@ def solve_exercise(path):
 @pytest.fixture(scope="module")
 def upgraded(tmp_path_factory):
     folder = tmp_path_factory.mktemp("upgrade")
-    course = Installation(folder, unpack_release(folder / "release"))
+    # The release may declare a library that was dropped, and isn't here to be linked.
+    todays = read_requirements(ROOT, *TO_BUILD_SITE)
+    course = Installation(folder, unpack_release(folder / "release"), libraries=todays)
     assert course.run(*LAB).returncode == 0
     edited = course.cwd / "notebooks/race-conditions.ipynb"
     work = solve_exercise(edited)
