@@ -16,7 +16,7 @@ function answerCards(reader, day, item) {
     const when = nextReview(catalog, topic);
     const names = [1, 2, 3, 4, 5, 6].map((days) => dueName(reviewDay() + days));
     const ahead = names.indexOf(when) + 1;
-    return { id, ahead, tries: triesOf(catalog, topic).length };
+    return { id, when, ahead, tries: triesOf(catalog, topic).length };
   });
 }
 

@@ -146,3 +146,7 @@ def test_a_card_names_the_day_on_which_its_topic_comes_back(seeds):
     for days in logs:
         for n, day in enumerate(days):
             assert all(card["ahead"] < len(days) - n for card in day["cards"])
+    # The interview's own day has no review for what is missed on the eve.
+    said_on_eve = {card["when"] for days in logs for card in days[-2]["cards"]}
+    assert False in said_on_eve
+    assert "when your plan has room" not in said_on_eve
