@@ -96,6 +96,7 @@ SHARED_TESTS = (
     *("-m", "pytest", "-q", "tests/topics/test_protocol_listings.py"),
     "tests/quiz/exports/test_anki_deck.py::test_the_recorded_revisions_are_current",
     "tests/test_notebooks.py::test_only_drafts_are_missing_from_the_toc",
+    "tests/website/chapters/test_experiments_link.py::test_in_jupyter",
 )
 
 

@@ -5,14 +5,13 @@ import json
 import pytest
 from bs4 import BeautifulSoup
 from building import ROOT
-from chapter_models import CHAPTERS
+from chapter_models import PUBLISHED
 
 from locks_and_quorums.edition.course import Course
 from locks_and_quorums.edition.notebooks import build_notebook
 
 pytestmark = pytest.mark.slow
 
-PUBLISHED = [name for name in CHAPTERS if name != "template-chapter"]
 LINK = "[Your own experiments](own-experiments.ipynb)"
 
 
