@@ -24,10 +24,11 @@ def depart_citation(translator, node):
         translator.body.append("</div>\n")
 
 
-def mend_tables(app, pagename, templatename, context, doctree):
-    """Say in the tables of a page what each head is the head of."""
+def fix_markup(app, pagename, templatename, context, doctree):
+    """Scope the tables' headings, and drop an attribute that HTML 5 deprecates."""
     if "body" in context:
-        context["body"] = TABLE_PART.sub(with_scopes, context["body"])
+        body = TABLE_PART.sub(with_scopes, context["body"])
+        context["body"] = body.replace('<svg version="1.1"', "<svg")  # sphinx-design's
 
 
 def with_scopes(part):
