@@ -4,14 +4,14 @@ import re
 
 import pytest
 from building import NEEDS_RUNNER
-from chapter_models import CHAPTERS, Section
+from chapter_models import PUBLISHED, Section
 from playwright.sync_api import expect
 
 from ..accessibility import violations_in_both_modes
 
 pytestmark = [pytest.mark.slow, NEEDS_RUNNER]
 
-CHAPTER = next(each for each in CHAPTERS if len(Section(each).folded) == 1)
+CHAPTER = next(each for each in PUBLISHED if len(Section(each).folded) == 1)
 OWN_CHECK = "def show_result(*given):\n    print('My own check')"
 
 

@@ -15,8 +15,6 @@ from ..studying import Student
 
 pytestmark = pytest.mark.slow
 
-weekly = pytest.mark.weekly
-
 
 @pytest.fixture
 def student(context, server):
@@ -61,21 +59,19 @@ def test_an_import_says_whether_it_worked(student):
 
 
 @pytest.mark.weekly
-@weekly
 def test_a_slider_speaks_its_charts_new_finding(page, server):
     page.goto(f"{server}/book/distributed-locks.html")
     figure = page.locator("[data-knobs]").first
     finding = figure.locator(".chart-caption:visible")
     before, listener = finding.inner_text(), Listener(page)
 
-    figure.get_by_role("slider").first.press("End")
+    figure.get_by_role("slider").first.press("Home")
 
     expect(finding).not_to_have_text(before)
     listener.hears(finding.inner_text())
 
 
 @pytest.mark.weekly
-@weekly
 @pytest.mark.parametrize("address", ["book/quiz.html", "book/raft.html", "search.html"])
 def test_the_skip_link_passes_the_toolbar(page, server, address):
     page.goto(f"{server}/{address}")
@@ -107,7 +103,6 @@ def test_an_exam_says_once_that_its_last_minute_has_begun(student):
 
 
 @pytest.mark.weekly
-@weekly
 def test_a_challenge_speaks_its_goal_and_moves_and_can_be_reread(page, server):
     page.goto(f"{server}/book/distributed-locks.html")
     figure = page.locator("[data-play]").first
@@ -125,7 +120,6 @@ def test_a_challenge_speaks_its_goal_and_moves_and_can_be_reread(page, server):
 
 
 @pytest.mark.weekly
-@weekly
 @pytest.mark.parametrize("name", ["quorums", "design-wallet"])
 def test_a_diagram_is_read_as_its_description_alone(page, server, name):
     page.goto(f"{server}/book/{name}.html")
@@ -136,7 +130,6 @@ def test_a_diagram_is_read_as_its_description_alone(page, server, name):
 
 
 @pytest.mark.weekly
-@weekly
 @NEEDS_RUNNER
 def test_a_first_run_speaks_its_start_and_result_but_no_percentage(context, samples):
     page = context.new_page()
@@ -151,7 +144,6 @@ def test_a_first_run_speaks_its_start_and_result_but_no_percentage(context, samp
 
 
 @pytest.mark.weekly
-@weekly
 def test_a_copy_is_spoken(page, server):
     page.goto(f"{server}/book/quorums.html")
     listener = Listener(page)
@@ -161,7 +153,6 @@ def test_a_copy_is_spoken(page, server):
 
 
 @pytest.mark.weekly
-@weekly
 def test_a_timer_speaks_when_it_is_pressed_but_not_while_it_counts(student):
     page = student.page
     page.clock.install()
@@ -177,7 +168,6 @@ def test_a_timer_speaks_when_it_is_pressed_but_not_while_it_counts(student):
 
 
 @pytest.mark.weekly
-@weekly
 def test_the_workbench_speaks_a_new_problem_and_the_whole_score(student):
     page = student.open("design-workbench").page
     press(page, "Skip")
@@ -193,7 +183,6 @@ def test_the_workbench_speaks_a_new_problem_and_the_whole_score(student):
 
 
 @pytest.mark.weekly
-@weekly
 def test_a_live_simulation_speaks_a_line_in_one_piece_and_a_servers_state(
     browser, tmp_path
 ):

@@ -8,6 +8,8 @@ from building import KINDS, ROOT
 from harness.browsing import QUIET, find_windowless_browser
 from playwright.sync_api import expect
 
+from locks_and_quorums.edition.course import Course
+from locks_and_quorums.edition.notebooks import build_notebook
 from locks_and_quorums.website.serving import serve
 
 from ..accessibility import OF_COLOURS, violations
@@ -206,10 +208,12 @@ def test_the_download_menu_gives_the_notebook_by_mouse_and_by_keyboard(page, ser
         [cell for cell in notebook["cells"] if cell["cell_type"] == "code"]
         for notebook in (source, fetched.json())
     )
-    assert [cell["id"] for cell in downloaded] == [
-        "edition-setup",
-        *(cell["id"] for cell in original),
-    ]
+    course, ids = Course(ROOT), {"edition-setup", *(cell["id"] for cell in original)}
+    # Jupyter's order has the model before the questions.
+    lesson = build_notebook(course, course.pages[CHAPTERS[0].removeprefix("book/")])
+    in_order = [cell["id"] for cell in lesson["cells"] if cell["id"] in ids]
+    assert set(in_order) == ids
+    assert [cell["id"] for cell in downloaded] == in_order
     stored = json.dumps([cell["outputs"] for cell in downloaded])
     assert "edition-static" in stored
     assert "<script" not in stored
