@@ -132,6 +132,12 @@ class Call:
         statement = self.statements[call.number]
         work = Execution(statement, server.rows, self.connection, times)
         work.written = call.written
+        work.half_written = {
+            entry: other
+            for other, each in server.calls.items()
+            if other != self.connection
+            for entry in each.entries
+        }
         return work
 
     def _start(self, server: Server, call: Progress) -> Iterator[tuple[State, Any]]:
@@ -195,20 +201,19 @@ class Call:
                 found = work.process(group[choice])
         except Wait as wait:
             wants = _advisory_key(statement) if statement.advisory else ""
-            yield from self._wait(
-                server, call._replace(blocker=wait.owner, wants=wants)
-            )
+            call = call._replace(blocker=wait.owner, wants=wants, entries=wait.entries)
+            yield from self._wait(server, call)
             return
         except errors.PostgresError as error:
             answer = server.fail(self.connection, error)
             yield server.state(), answer
             return
         if isinstance(found, Item):
-            call = call._replace(todo=((found,), *rest))
+            call = call._replace(todo=((found,), *rest), entries=())
         else:
             done = call.done if found is None else (*call.done, found)
             call = call._replace(todo=rest, done=done)
-            call = call._replace(written=work.written)
+            call = call._replace(written=work.written, entries=())
             if found is not None and statement.stamps and statement.verb in WRITES:
                 server.tick_after_write()
         yield self._pause_or_finish(server, call)

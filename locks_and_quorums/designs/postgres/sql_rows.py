@@ -18,6 +18,7 @@ from .sql_values import LEAVES, Scope, Times, contains, evaluate
 
 Values = tuple[Any, ...]
 Key = tuple[str, str, int]  # the table, the row's first values, and a tiebreaker
+Entry = tuple[str, str, tuple[Any, ...]]  # the table, a unique index, and its values
 Serials = dict[tuple[str, str], int]
 UUIDS = "", ""  # counts the generated UUIDs, among the serials
 SCRAMBLE = 0x9E3779B97F4A7C15F39CC0605CEDC835
@@ -51,6 +52,7 @@ class Wait(Exception):
 
     def __init__(self, owner: int) -> None:
         self.owner = owner
+        self.entries: tuple[Entry, ...] = ()  # which its half-written row holds
 
 
 def _drawn(value: Expression, column: tuple[str, str], serials: Serials) -> Expression:
@@ -75,6 +77,7 @@ class Execution:
         self.statement, self.table, self.times = statement, statement.table, times
         self.rows, self.connection = rows, connection
         self.written: tuple[Key, ...] = ()  # by an upsert
+        self.half_written: dict[Entry, int] = {}  # by others, who had to wait
         self.limit = evaluate(statement.limit, Scope(times))
         if self.limit is not None and self.limit < 0:
             raise errors.Rejected("LIMIT must not be negative.")
@@ -265,7 +268,12 @@ class Execution:
         self, values: Values, keys: Iterable[Unique], own: Key | None
     ) -> None:
         for unique in keys:
-            if self._conflict(values, unique, own):
+            try:
+                conflict = self._conflict(values, unique, own)
+            except Wait as wait:
+                wait.entries = self._entries_so_far(values, unique, own)
+                raise
+            if conflict:
                 entry = ", ".join(map(str, self._entry(values, unique) or ()))
                 raise errors.UniqueViolationError(
                     f'duplicate key value violates unique constraint "{unique.name}"'
@@ -273,10 +281,27 @@ class Execution:
                     "already exists."
                 )
 
+    def _entries_so_far(
+        self, values: Values, reached: Unique, own: Key | None
+    ) -> tuple[Entry, ...]:
+        """A write ends the old version, and then enters one index at a time."""
+        keys, old = self.table.keys, own and self._visible(own)
+        pairs = [(old, each) for each in keys]
+        pairs += [(values, each) for each in keys[: keys.index(reached)]]
+        found = (
+            (self.table.name, unique.name, tuple(entry))
+            for version, unique in pairs
+            if (entry := self._entry(version, unique))
+        )
+        return tuple(each for each in found if each not in self.half_written)
+
     def _conflict(self, values: Values, unique: Unique, own: Key | None) -> Key | None:
         """Find a row with the same unique key, waiting for one that isn't settled."""
         if (entry := self._entry(values, unique)) is None:
             return None
+        writer = self.half_written.get((self.table.name, unique.name, tuple(entry)))
+        if writer is not None:
+            raise Wait(writer)
         for key in self._look_up(dict(zip(unique.columns, entry, strict=True))):
             if key == own:
                 continue

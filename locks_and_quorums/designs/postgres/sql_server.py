@@ -6,7 +6,7 @@ from typing import Any, NamedTuple
 from ..store import Op, Raised
 from ..values import Record
 from .sql_clock import START, TICK
-from .sql_rows import UUIDS, Item, Key, Row
+from .sql_rows import UUIDS, Entry, Item, Key, Row
 from .sql_values import Times
 
 LOST = Raised(ConnectionError, "the connection was lost")
@@ -30,6 +30,7 @@ class Progress(NamedTuple):
     blocker: int | None = None
     wants: str = ""  # the advisory lock that it waits for
     written: tuple[Key, ...] = ()  # by an upsert, which may change each row only once
+    entries: tuple[Entry, ...] = ()  # held by the row that it has had to wait with
 
 
 class Advisory(NamedTuple):

@@ -10,6 +10,7 @@ import random
 import pytest
 from graded_designs import scenarios_of
 from outcomes import all_at_once, in_the_model, obstacle, on_real_servers, shared_faults
+from unfinished_writes import HALF_WRITTEN, crossing, numbering
 
 from locks_and_quorums.designs import (
     Design,
@@ -141,6 +142,21 @@ def test_a_generated_pair(race, seed):
     produced = produced_by(race, design, 2)
 
     assert produced - allowed == set(), [*map(str, design.clients.values())]
+
+
+@pytest.mark.parametrize(("waits", "meets", "deadlocks"), HALF_WRITTEN)
+def test_a_write_that_waits(race, waits, meets, deadlocks):
+    design = crossing(waits, meets)
+    produced = on_real_servers(race, design, preemptions=3)
+
+    assert produced <= in_the_model(design)
+    assert any("Deadlock" in each for each in produced) == deadlocks
+
+
+def test_a_crash_during_an_insert(race):
+    design = numbering(["crash"])
+
+    assert on_real_servers(race, design) == in_the_model(design)
 
 
 def test_a_model_that_allows_too_little_is_noticed(race):

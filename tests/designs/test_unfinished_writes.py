@@ -1,0 +1,24 @@
+"""A write that waits, or whose client dies, has already left its mark.
+
+`test_model_against_race.py` in `tests/servers/designs/` has PostgreSQL do the same.
+"""
+
+import pytest
+from unfinished_writes import HALF_WRITTEN, crossing, numbering
+
+
+@pytest.mark.parametrize(("waits", "meets", "deadlocks"), HALF_WRITTEN)
+def test_a_write_that_waits_holds_the_keys_that_it_has_reached(waits, meets, deadlocks):
+    def no_deadlock(w):
+        return ["DeadlockDetectedError"] not in w.replies.values()
+
+    assert crossing(waits, meets, no_deadlock).check().ok != deadlocks
+
+
+def test_a_crash_during_an_insert_can_use_up_a_serial():
+    def has_no_gap(w):
+        ids = sorted(row["id"] for row in w.db["events"])
+        return ids == [*range(1, len(ids) + 1)]
+
+    assert numbering([], has_no_gap).check().ok
+    assert numbering(["crash"], has_no_gap).check().kind == "eventually"
