@@ -24,7 +24,8 @@ class Event(NamedTuple):
 
     `kind` is call, reply, error (an uncaught network error), mistake, change (in a
     store), outage, recovery, or a fault's name. A narration also has the kind raise.
-    A call's `value` is its answer, or one of the stand-ins in store.py.
+    A call's `value` is its answer, or one of the stand-ins in store.py. A crash's
+    is whether it aborts a write that was running outside a transaction.
     """
 
     kind: str

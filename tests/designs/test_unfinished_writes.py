@@ -4,15 +4,21 @@
 """
 
 import pytest
-from unfinished_writes import HALF_WRITTEN, crossing, numbering
+from unfinished_writes import HALF_WRITTEN, crossing, numbering, paying
+
+
+def no_deadlock(w):
+    return ["DeadlockDetectedError"] not in w.replies.values()
 
 
 @pytest.mark.parametrize(("waits", "meets", "deadlocks"), HALF_WRITTEN)
 def test_a_write_that_waits_holds_the_keys_that_it_has_reached(waits, meets, deadlocks):
-    def no_deadlock(w):
-        return ["DeadlockDetectedError"] not in w.replies.values()
-
     assert crossing(waits, meets, no_deadlock).check().ok != deadlocks
+
+
+def test_an_update_meets_a_waiting_upsert_only_if_it_changes_an_indexed_column():
+    assert paying("note = 'sent'", no_deadlock).check().ok
+    assert paying("paid = true", no_deadlock).check().kind == "eventually"
 
 
 def test_a_crash_during_an_insert_can_use_up_a_serial():
@@ -21,4 +27,6 @@ def test_a_crash_during_an_insert_can_use_up_a_serial():
         return ids == [*range(1, len(ids) + 1)]
 
     assert numbering([], has_no_gap).check().ok
-    assert numbering(["crash"], has_no_gap).check().kind == "eventually"
+    result = numbering(["crash"], has_no_gap).check()
+    assert result.kind == "eventually"
+    assert "rolls back" in result.steps[1]

@@ -4,6 +4,8 @@ from locks_and_quorums.designs import Design, Postgres, PostgresError, request
 
 SCHEMA = """
     CREATE TABLE users (id int PRIMARY KEY, email text UNIQUE, phone text UNIQUE);
+    CREATE TABLE payments (key text PRIMARY KEY, bill int UNIQUE, note text, paid bool);
+    CREATE INDEX ON payments (key) WHERE paid;
     CREATE TABLE events (id serial PRIMARY KEY, qty int);
     INSERT INTO users VALUES (1, 'old', 'old');"""
 ADD = "INSERT INTO users VALUES "
@@ -45,6 +47,13 @@ def crossing(waits, meets, condition=lambda w: True):
         "Bob": request(in_a_transaction, [TAKES_THE_EMAIL, meets]),
     }
     stores = {"db": Postgres(SCHEMA)}
+    return Design(stores, clients, faults=[], eventually={"it holds": condition})
+
+
+def paying(change, condition=lambda w: True):
+    claim = "INSERT INTO payments VALUES ('k', 1) ON CONFLICT (key) DO NOTHING"
+    pay = request(in_a_transaction, [claim, f"UPDATE payments SET {change}"])
+    stores, clients = {"db": Postgres(SCHEMA)}, {"Ann": pay, "Bob": pay}
     return Design(stores, clients, faults=[], eventually={"it holds": condition})
 
 

@@ -231,13 +231,23 @@ class Execution:
         return tuple(scope.row.values())
 
     def _write(self, key: Key, values: Values | None) -> Values | None:
-        if values is not None:
+        if values is not None and not self._is_hot(self._visible(key), values):
             self._require_unique(values, self.table.keys, key)
         committed = self.rows[key].committed if key in self.rows else None
         self.rows[key] = Row(committed, self.connection, values, True)
         if self.statement.on_conflict == "update":
             self.written += (key,)
         return values
+
+    def _is_hot(self, old: Values | None, new: Values) -> bool:
+        """An update of no indexed column is heap-only, and so enters no index."""
+        if old is None:
+            return False
+        indexed = self.table.indexed.union(*(key.columns for key in self.table.keys))
+        columns = zip(self.table.types, old, new, strict=True)
+        return all(
+            before == after for name, before, after in columns if name in indexed
+        )
 
     def _insert(self, item: Item) -> Values | Item | None:
         values, arbiters = self._checked(item.values), self.statement.arbiters

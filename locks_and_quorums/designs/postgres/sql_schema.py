@@ -66,6 +66,7 @@ class SchemaParser(Parser):
         where = self._of_one_row(self.expression()) if self.take("where") else TRUE
         if contains(where, CLOCKS):
             raise Rejected("an index's WHERE clause can't depend on the time.")
+        table.indexed |= {*columns, *_columns_in(where)}
         if unique:  # any other index changes only the order of rows, and all are tried
             name = name or "_".join([table.name, *columns, "idx"])
             table.keys.append(Unique(name, columns, binder.need(where, "boolean")))
@@ -143,8 +144,12 @@ class SchemaParser(Parser):
         return True
 
 
+def _columns_in(value: Expression) -> set[str]:
+    return {part[2] for part in walk(value) if part[0] == "column"}
+
+
 def _check_name(table: Table, check: Expression) -> str:
-    columns = {part[2] for part in walk(check) if part[0] == "column"}
+    columns = _columns_in(check)
     stem = "_".join([table.name, *(columns if len(columns) == 1 else ()), "check"])
     names = (f"{stem}{number or ''}" for number in range(len(table.checks) + 1))
     return next(name for name in names if name not in table.checks)

@@ -43,6 +43,7 @@ class Table:
     defaults: dict[str, Expression] = field(default_factory=dict)
     required: list[str] = field(default_factory=list)
     keys: list[Unique] = field(default_factory=list)
+    indexed: set[str] = field(default_factory=set)  # named by a CREATE INDEX
     checks: dict[str, Expression] = field(default_factory=dict)
 
 
